@@ -1,7 +1,8 @@
-"""`follows-by-its-test` and `fits`. They read the trace of the ecosystem.
+"""Checks how one ledger follows the governance decisions of another: `follows-by-its-test` and `fits`.
 
-The guarantee counts the ballots from the sender's own events and applies the test anew. It shares no code with
-`ipchain.interop.following`.
+The receiving ledger has a test for each kind of decision, such as adoption at the sender, unanimity, or its own quota.
+The guarantee recounts the ballots from the sender's events and applies the test again. It shares no code with
+`ipchain.interop.following`. Both checks read the combined trace of all ledgers.
 """
 
 from fractions import Fraction
@@ -36,7 +37,7 @@ from ipchain.trace import (
     RunEnded,
 )
 
-_ABOUT_A_SEAT: Final = frozenset({"admit-office", "expel-office", "suspend-office", "readmit-office"})
+_MEMBERSHIP_KINDS: Final = frozenset({"admit-office", "expel-office", "suspend-office", "readmit-office"})
 
 
 class FollowsByItsTest:
@@ -51,87 +52,102 @@ class FollowsByItsTest:
         self._scenario = scenario
         self._constitutions = Constitutions(scenario)
         self._opened: dict[str, tuple[str, MotionOpened, int]] = {}
-        """By motion: its ledger, and how many members that had."""
+        """By motion: its ledger, the opening event, and the number of members at that time."""
         self._ballots: dict[str, dict[OfficeId, str]] = {}
-        self._places: dict[str, int] = {}
+        self._enactment_order: dict[str, int] = {}
         """The order in which motions took effect on their own ledgers."""
         self._sent: dict[str, list[str]] = {}
-        """By packet: the ballots when it left."""
-        self._newest: dict[tuple[str, ...], int] = {}
-        self._due: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
-        """By ledger and motion: followed, and not yet in force."""
+        """The ballots on the motion at the time when the packet was sent."""
+        self._last_followed: dict[tuple[str, ...], int] = {}
+        """By sender, receiver and subject: the place in `_enactment_order` of the last decision followed."""
+        self._awaiting_effect: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
+        """By ledger and motion: the decisions that were accepted and are not yet in force."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event of a ledger."""
+        """Handle a motion, a ballot or a decision, or a packet that carries a decision."""
         assert type(event) is OnLedger
-        seen, ledger = event.seen, event.ledger
-        if type(seen) is MotionOpened:
-            self._opened[seen.motion] = (ledger, seen, len(self._constitutions.of[ledger].members))
-        elif type(seen) is BallotTaken:
-            self._ballots.setdefault(seen.motion, {})[seen.voter] = seen.choice
-        elif type(seen) is DecisionEnacted:
-            self._enacted(now, event, seen)
-        elif type(seen) is PacketSent and seen.kind == "decision" and seen.right in self._places:
-            self._sent[seen.packet] = list(self._ballots[seen.right].values())
-        elif type(seen) is PacketTaken and seen.kind == "decision":
-            self._taken(now, event, seen)
+        ledger_event = event.seen
+        ledger = event.ledger
+        if type(ledger_event) is MotionOpened:
+            self._opened[ledger_event.motion] = (ledger, ledger_event, len(self._constitutions.of[ledger].members))
+        elif type(ledger_event) is BallotTaken:
+            self._ballots.setdefault(ledger_event.motion, {})[ledger_event.voter] = ledger_event.choice
+        elif type(ledger_event) is DecisionEnacted:
+            self._on_enacted(now, event, ledger_event)
+        elif (
+            type(ledger_event) is PacketSent
+            and ledger_event.kind == "decision"
+            and ledger_event.right in self._enactment_order
+        ):
+            self._sent[ledger_event.packet] = list(self._ballots[ledger_event.right].values())
+        elif type(ledger_event) is PacketTaken and ledger_event.kind == "decision":
+            self._on_packet_taken(now, event, ledger_event)
 
     def close(self, end: Micros) -> None:
-        """A followed decision is in force with the same block."""
-        for (_, motion), (at, event) in self._due.items():
-            self._break(at, "follows.no-effect", event, motion)
+        """Report accepted decisions that never took effect. Each must do so in the block that accepts it."""
+        for (_, motion), (at, event) in self._awaiting_effect.items():
+            self._report(at, "follows.no-effect", event, motion)
 
-    def _enacted(self, now: Micros, event: OnLedger, seen: DecisionEnacted) -> None:
+    def _on_enacted(self, now: Micros, event: OnLedger, decision: DecisionEnacted) -> None:
         self._constitutions.observe(now, event)
-        if seen.motion in self._opened and self._opened[seen.motion][0] == event.ledger:
-            if not seen.obstacle:
-                self._places.setdefault(seen.motion, len(self._places))
-        elif self._due.pop((event.ledger, seen.motion), None) is None:
+        if decision.motion in self._opened and self._opened[decision.motion][0] == event.ledger:
+            if not decision.obstacle:
+                self._enactment_order.setdefault(decision.motion, len(self._enactment_order))
+        elif self._awaiting_effect.pop((event.ledger, decision.motion), None) is None:
             self.tally.checks += 1
-            self._break(now, "follows.not-taken", event, seen.motion)
+            self._report(now, "follows.not-taken", event, decision.motion)
 
-    def _taken(self, now: Micros, event: OnLedger, seen: PacketTaken) -> None:
+    def _on_packet_taken(self, now: Micros, event: OnLedger, receipt: PacketTaken) -> None:
+        """Check that the receiver accepted or refused the decision as its test requires, and in order."""
         self.tally.checks += 1
-        motion, ballots = seen.right, self._sent.get(seen.packet)
+        motion = receipt.right  # a decision's packet names the motion in this field
+        ballots = self._sent.get(receipt.packet)
         if ballots is None:
-            self._break(now, "follows.not-adopted", event, motion)
+            self._report(now, "follows.not-adopted", event, motion)
             return
-        sender, opened, members = self._opened[motion]
-        passes = self._passes(sender, event.ledger, opened, ballots, members)
-        facts = {"yes": ballots.count("yes"), "members": members}
-        if seen.reason in {"votes-not-enough-here", "not-followed-here"} and passes:
-            self._break(now, "follows.refused", event, motion, **facts)
-        if seen.reason:
-            return
-        self._due[event.ledger, motion] = (now, event)
-        matter = (sender, event.ledger, "seat" if opened.kind in _ABOUT_A_SEAT else motion, opened.concerns)
-        if not passes:
-            self._break(now, "follows.too-few", event, motion, **facts)
-        elif self._places[motion] <= self._newest.get(matter, -1):
-            self._break(now, "follows.old", event, motion)
-        self._newest[matter] = self._places[motion]
 
-    def _passes(self, sender: str, receiver: str, opened: MotionOpened, ballots: list[str], members: int) -> bool:
-        kind, yes = cast("DecisionKind", opened.kind), ballots.count("yes")
+        sender, opening, member_count = self._opened[motion]
+        passes = self._passes_test(sender, event.ledger, opening, ballots, member_count)
+        facts = {"yes": ballots.count("yes"), "members": member_count}
+        if receipt.reason in {"votes-not-enough-here", "not-followed-here"} and passes:
+            self._report(now, "follows.refused", event, motion, **facts)
+        if receipt.reason:
+            return
+
+        self._awaiting_effect[event.ledger, motion] = (now, event)
+        subject = (sender, event.ledger, "seat" if opening.kind in _MEMBERSHIP_KINDS else motion, opening.concerns)
+        if not passes:
+            self._report(now, "follows.too-few", event, motion, **facts)
+        elif self._enactment_order[motion] <= self._last_followed.get(subject, -1):
+            self._report(now, "follows.old", event, motion)
+        self._last_followed[subject] = self._enactment_order[motion]
+
+    def _passes_test(
+        self, sender: str, receiver: str, opening: MotionOpened, ballots: list[str], member_count: int
+    ) -> bool:
+        """Return whether the sender's ballots pass the receiver's test for this kind of decision."""
+        kind = cast("DecisionKind", opening.kind)
+        yes_votes = ballots.count("yes")
         test = tests_of(self._scenario, sender, receiver).get(kind)
-        if test is None or (kind == "upgrade" and opened.concerns.startswith("link ")):
+        if test is None or (kind == "upgrade" and opening.concerns.startswith("link ")):
             return False
         if test != "own-quota":
-            return test == "adopted" or yes == members
+            return test == "adopted" or yes_votes == member_count
+
         rule = self._constitutions.of[receiver].rule_for(kind)
-        voted = yes + ballots.count("no")
-        if voted < rule.present * members:
+        votes_cast = yes_votes + ballots.count("no")
+        if votes_cast < rule.present * member_count:
             return False
-        share = Fraction(yes, members if rule.quota_of == "all" else voted)
+        share = Fraction(yes_votes, member_count if rule.quota_of == "all" else votes_cast)
         return share > rule.quota if rule.more_than else share >= rule.quota
 
-    def _break(self, now: Micros, key: str, event: OnLedger, motion: str, **facts: object) -> None:
+    def _report(self, now: Micros, key: str, event: OnLedger, motion: str, **facts: object) -> None:
         evidence = ((now, event),)
         self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, motion=motion, **facts)
 
 
 class FitsChecker:
-    """The fit under the constitutions in force when the run is over."""
+    """Checks the fit of two ledgers' decision rules (`ipchain.governance.fit`) under their final constitutions."""
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
 
@@ -142,35 +158,38 @@ class FitsChecker:
         self._check = check = expectation.check
         self._constitutions = Constitutions(scenario)
         self._tests = tests_of(scenario, check.decisions_of, check.at)
-        self._ended = ""
+        self._end_reason = ""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Follow the constitutions."""
+        """Track the constitutions in force, and the end of the run."""
         if type(event) is RunEnded:
-            self._ended = event.why
+            self._end_reason = event.why
         self._constitutions.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """Compare the fit of each kind with the bounds."""
-        return verdict_on(self._expectation, self._result(end))
+        """Compare the fit for each kind of decision with the expected bounds."""
+        return verdict_on(self._expectation, self._evaluate(end))
 
-    def _result(self, end: Micros) -> CheckResult:
-        if self._ended != "completed":
-            return untested(observation_sentence("run.cut-short", why=self._ended or "interrupted", end=end))
-        check, of = self._check, self._constitutions.of
+    def _evaluate(self, end: Micros) -> CheckResult:
+        if self._end_reason != "completed":
+            return untested(observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end))
+
+        check = self._check
+        constitutions = self._constitutions.of
         kinds = (check.decision,) if check.decision else tuple(self._tests or KINDS)
+        fits = {}
         try:
-            fits = {
-                kind: fit_of(of[check.decisions_of], of[check.at], kind, self._tests.get(kind, DEFAULT_TEST))
-                for kind in kinds
-            }
+            for kind in kinds:
+                test = self._tests.get(kind, DEFAULT_TEST)
+                fits[kind] = fit_of(constitutions[check.decisions_of], constitutions[check.at], kind, test)
         except GameTooLarge:
             return untested(observation_sentence("power.too-large"))
-        wrong = [kind for kind in kinds if not check.allows(fits[kind].share)]
-        kind = min(wrong or kinds, key=lambda one: fits[one].share)
-        fit = fits[kind]
+
+        failing_kinds = [kind for kind in kinds if not check.allows(fits[kind].share)]
+        worst_kind = min(failing_kinds or kinds, key=lambda kind: fits[kind].share)
+        fit = fits[worst_kind]
         facts = {"fit": fit_text(fit.share), "needed": fit.needed, "members": fit.members, "fewest": fit.fewest}
-        observed = observation_sentence("fits.found", kind=kind, **facts)
-        return CheckResult(
-            Finding.DOES_NOT_HOLD if wrong else Finding.HOLDS, observed, len(kinds), end if wrong else None
-        )
+        observed = observation_sentence("fits.found", kind=worst_kind, **facts)
+        if failing_kinds:
+            return CheckResult(Finding.DOES_NOT_HOLD, observed, len(kinds), end)
+        return CheckResult(Finding.HOLDS, observed, len(kinds))

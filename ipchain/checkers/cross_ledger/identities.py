@@ -1,7 +1,7 @@
-"""The guarantees of a registry: `revoked-everywhere` and `one-identifier`. They read the trace of the ecosystem.
+"""The guarantees of a registry, the ledger that manages keys and holders' identifiers for the other ledgers.
 
-That each packet arrives in time is `nothing-lost-between`. These two check that the registry sends what it must, and
-that the receiver does what the packet says.
+`revoked-everywhere` and `one-identifier` check that the registry sends the packets that it must, and that each receiver
+applies them. `nothing-lost-between` checks that the packets arrive in time. All read the combined trace of all ledgers.
 """
 
 from dataclasses import replace
@@ -20,9 +20,10 @@ from ipchain.trace import EntryExecuted, Event, HolderNamed, KeyChanged, OnLedge
 
 
 class RevokedEverywhere:
-    """A revocation leaves for every ledger of its office. There the key ends with that packet, and signs nothing more.
+    """Checks that a key revocation is sent to every ledger of its office, and takes effect there on arrival.
 
-    An event key of the registry's offices changes on no other ledger by itself.
+    The revoked key must sign nothing more on that ledger. No other ledger may change an event key of the registry's
+    offices on its own.
     """
 
     name: Final = "revoked-everywhere"
@@ -33,100 +34,119 @@ class RevokedEverywhere:
         self.tally.untested = observation_sentence("revoked.none")
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
-        self._seats = {ledger.name: ledger.offices for ledger in scenario.ledgers}
-        self._fold = Identities(scenario)
+        self._offices_by_ledger = {ledger.name: ledger.offices for ledger in scenario.ledgers}
+        self._identities = Identities(scenario)
         self._first_key: dict[OfficeId, str] = {}
         self._issued: set[str] = {""}
-        self._ended: set[str] = set()
+        self._retired_keys: set[str] = set()
         self._last_change: KeyChanged | None = None
-        self._revokes: dict[str, KeyChanged] = {}
-        """By packet: the revocation that it brings."""
+        self._revocation_by_packet: dict[str, KeyChanged] = {}
         self._unsent: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
-        self._ends_after: dict[tuple[str, str], Height] = {}
-        """By ledger and key: the block with the packet."""
-        self._not_ended: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
+        """By ledger and key: the revocations that the registry has yet to send."""
+        self._revoked_at_height: dict[tuple[str, str], Height] = {}
+        """By ledger and key: the height of the block that received the revocation."""
+        self._unapplied: dict[tuple[str, str], tuple[Micros, OnLedger]] = {}
+        """By ledger and key: the revocations that have arrived but have not taken effect."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event of a ledger."""
+        """Handle a key change, a packet, or an entry that a key has signed."""
         assert type(event) is OnLedger
-        self._fold.observe(now, event)
-        seen, ledger = event.seen, event.ledger
-        if type(seen) is KeyChanged and seen.role == KeyRole.EVENT.value:
-            self._changed(now, event, seen)
-        elif type(seen) is PacketSent and seen.kind == "key" and (change := self._last_change) and change.revoked:
-            self._revokes[seen.packet] = change
-            self._unsent.pop((self._links[seen.link].peer_of(ledger), change.old), None)
-        elif type(seen) is PacketTaken and (change := self._revokes.get(seen.packet)):
-            self.tally.checks += 1
-            self._ends_after.setdefault((ledger, change.old), seen.height)
-            self._not_ended[ledger, change.old] = (now, event)
-        elif type(seen) is EntryExecuted and seen.outcome in TAKES_EFFECT and seen.signer in self._first_key:
-            self.tally.checks += 1
-            content = transaction_of(seen.body)
-            key = content.key.hex() if isinstance(content, KeyedTransaction) else self._first_key[seen.signer]
-            if seen.height > self._ends_after.get((ledger, key), seen.height):
-                self._break(now, "revoked.took-effect", event, ledger, seen.signer)
+        self._identities.observe(now, event)
+        ledger_event = event.seen
+        ledger = event.ledger
 
-    def _changed(self, now: Micros, event: OnLedger, seen: KeyChanged) -> None:
-        if event.ledger == self._registry:
-            self._first_key.setdefault(seen.owner, seen.old)
-            self._issued.add(seen.new)
-            self._ended.add(seen.old)
-            self._last_change = seen
-            for name, offices in self._seats.items():
-                if seen.revoked and name != self._registry and seen.owner in offices:
-                    self._unsent[name, seen.old] = (now, event)
-        elif seen.owner in self._seats.get(self._registry, ()):
+        if type(ledger_event) is KeyChanged and ledger_event.role == KeyRole.EVENT.value:
+            self._on_key_changed(now, event, ledger_event)
+        elif type(ledger_event) is PacketSent and ledger_event.kind == "key":
+            change = self._last_change
+            if change and change.revoked:
+                self._revocation_by_packet[ledger_event.packet] = change
+                receiver = self._links[ledger_event.link].peer_of(ledger)
+                self._unsent.pop((receiver, change.old), None)
+        elif type(ledger_event) is PacketTaken:
+            if revocation := self._revocation_by_packet.get(ledger_event.packet):
+                self.tally.checks += 1
+                self._revoked_at_height.setdefault((ledger, revocation.old), ledger_event.height)
+                self._unapplied[ledger, revocation.old] = (now, event)
+        elif type(ledger_event) is EntryExecuted and ledger_event.outcome in TAKES_EFFECT:
+            signer = ledger_event.signer
+            if signer not in self._first_key:
+                return
             self.tally.checks += 1
-            if seen.revoked:
-                self._not_ended.pop((event.ledger, seen.old), None)
-            is_registrys = seen.old in self._ended and seen.new in self._issued
-            if not is_registrys or (event.ledger, seen.new) in self._ends_after:
-                self._break(now, "revoked.other-key", event, event.ledger, seen.owner)
+            transaction = transaction_of(ledger_event.body)
+            key = transaction.key.hex() if isinstance(transaction, KeyedTransaction) else self._first_key[signer]
+            if ledger_event.height > self._revoked_at_height.get((ledger, key), ledger_event.height):
+                self._report(now, "revoked.took-effect", event, ledger, signer)
+
+    def _on_key_changed(self, now: Micros, event: OnLedger, change: KeyChanged) -> None:
+        """Record a key change on the registry, or check that a change on another ledger copies one."""
+        if event.ledger == self._registry:
+            self._first_key.setdefault(change.owner, change.old)
+            self._issued.add(change.new)
+            self._retired_keys.add(change.old)
+            self._last_change = change
+            for ledger, offices in self._offices_by_ledger.items():
+                if change.revoked and ledger != self._registry and change.owner in offices:
+                    self._unsent[ledger, change.old] = (now, event)
+        elif change.owner in self._offices_by_ledger.get(self._registry, ()):
+            self.tally.checks += 1
+            if change.revoked:
+                self._unapplied.pop((event.ledger, change.old), None)
+            matches_registry = change.old in self._retired_keys and change.new in self._issued
+            if not matches_registry or (event.ledger, change.new) in self._revoked_at_height:
+                self._report(now, "revoked.other-key", event, event.ledger, change.owner)
 
     def close(self, end: Micros) -> None:
-        """A revocation that is still on its way leaves the guarantee untested."""
-        for key, found in (("revoked.not-sent", self._unsent), ("revoked.not-ended", self._not_ended)):
-            for (ledger, public), (at, event) in found.items():
-                self._break(at, key, event, ledger, self._fold.revocations[public].office)
-        self.tally.missed = _still_counts(self._fold)
+        """Report revocations that were never sent or applied. One still in transit leaves the guarantee untested."""
+        for sentence_key, revocations in (("revoked.not-sent", self._unsent), ("revoked.not-ended", self._unapplied)):
+            for (ledger, public_key), (at, event) in revocations.items():
+                self._report(at, sentence_key, event, ledger, self._identities.revocations[public_key].office)
+        self.tally.missed = _describe_pending_revocation(self._identities)
 
-    def _break(self, now: Micros, key: str, event: OnLedger, ledger: str, owner: OfficeId) -> None:
+    def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, owner: OfficeId) -> None:
         self.tally.break_(now, key, (event.seen.office,), ((now, event),), ledger=ledger, owner=owner, at=now)
 
 
-def _still_counts(fold: Identities) -> str:
-    one = next((one for one in fold.revocations.values() if one.counts_on), None)
-    return (
-        ""
-        if one is None
-        else observation_sentence("revoked.on-the-way", owner=one.office, at=one.at, ledgers=one.counts_on)
-    )
+def _describe_pending_revocation(identities: Identities) -> str:
+    """Describe the first revoked key that some ledger still accepts. Return an empty string if there is none."""
+    for revocation in identities.revocations.values():
+        if revocation.counts_on:
+            return observation_sentence(
+                "revoked.on-the-way", owner=revocation.office, at=revocation.at, ledgers=revocation.counts_on
+            )
+    return ""
 
 
 class RegistryLimit:
-    """A limit on a measure of the registry. None on `revocation_time` holds while a revoked key still counts."""
+    """Checks a limit on one of the registry's metrics."""
 
     def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
         assert isinstance(expectation.check, Limit)
         self._check = expectation.check
-        self._fold = Identities(scenario)
-        self._limit = LimitChecker(expectation, self._fold.gauge(self._check.metric))
-        self.id, self.watches, self.observe = self._limit.id, self._limit.watches, self._limit.observe
+        self._identities = Identities(scenario)
+        self._limit = LimitChecker(expectation, self._identities.gauge(self._check.metric))
+        self.id = self._limit.id
+        self.watches = self._limit.watches
+        self.observe = self._limit.observe
 
     def verdict(self, end: Micros) -> Verdict:
-        """The time until the end of the run is only a lower bound."""
-        verdict, waiting = self._limit.verdict(end), _still_counts(self._fold)
-        is_upper = self._check.metric == "revocation_time" and self._check.high is not None
-        if waiting and is_upper and verdict.finding is Finding.HOLDS:
-            return replace(verdict, finding=Finding.NOT_TESTED, observed=waiting)
+        """Compare the metric with its bounds.
+
+        While some ledger still accepts a revoked key, the measured `revocation_time` is only a lower bound. An upper
+        limit that it meets is then not tested.
+        """
+        verdict = self._limit.verdict(end)
+        pending_revocation = _describe_pending_revocation(self._identities)
+        limits_revocation_time = self._check.metric == "revocation_time" and self._check.high is not None
+        if pending_revocation and limits_revocation_time and verdict.finding is Finding.HOLDS:
+            return replace(verdict, finding=Finding.NOT_TESTED, observed=pending_revocation)
         return verdict
 
 
 class OneIdentifier:
-    """Another ledger names a holder only as the registry did, and ends with the registry's newest word.
+    """Checks that other ledgers give a holder only identifiers that the registry issued, and end with its latest.
 
-    A holder is merged or split only when two offices have asked.
+    The registry may merge or split holders only at the request of two offices.
     """
 
     name: Final = "one-identifier"
@@ -138,55 +158,63 @@ class OneIdentifier:
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
         self._steps = {step.id: step for step in scenario.steps}
-        self._named: dict[str, dict[str, tuple[Micros, OnLedger, HolderNamed]]] = {
+        self._namings: dict[str, dict[str, tuple[Micros, OnLedger, HolderNamed]]] = {
             ledger.name: {} for ledger in scenario.ledgers
         }
+        """By ledger and record: the latest assignment of an identifier."""
         self._issued: set[tuple[str, int, int]] = set()
-        self._on_the_way: dict[str, str] = {}
-        """By packet: its receiver."""
-        self._asked: dict[tuple[str, frozenset[str]], set[OfficeId]] = {}
-        self._asked_in: dict[str, set[OfficeId]] = {}
-        """By entry: the offices that had asked for its correction."""
+        self._in_transit: dict[str, str] = {}
+        """The receiving ledger of each packet that has not arrived."""
+        self._requesters: dict[tuple[str, frozenset[str]], set[OfficeId]] = {}
+        """By pending correction (verb and enrolments): the offices that have requested it."""
+        self._requesters_by_entry: dict[str, set[OfficeId]] = {}
+        """By the entry that completed a correction: the offices that had requested it."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event of a ledger."""
+        """Handle an assigned identifier, a packet, or a request to merge or split holders."""
         assert type(event) is OnLedger
-        seen = event.seen
-        if type(seen) is HolderNamed:
-            self._on_named(now, event, seen)
-        elif type(seen) is PacketSent and seen.kind == "holder":
-            self._on_the_way[seen.packet] = self._links[seen.link].peer_of(event.ledger)
-        elif type(seen) is PacketTaken:
-            self._on_the_way.pop(seen.packet, None)
-        elif type(seen) is EntryExecuted and seen.verb in {"merge", "split"} and seen.outcome in TAKES_EFFECT:
-            correction = (seen.verb, frozenset(getattr(self._steps[seen.reference].act, "enrolments", ())))
-            self._asked.setdefault(correction, set()).add(seen.signer)
-            if seen.outcome == "final":
-                self._asked_in[seen.entry] = self._asked.pop(correction)
+        ledger_event = event.seen
+        if type(ledger_event) is HolderNamed:
+            self._on_named(now, event, ledger_event)
+        elif type(ledger_event) is PacketSent and ledger_event.kind == "holder":
+            self._in_transit[ledger_event.packet] = self._links[ledger_event.link].peer_of(event.ledger)
+        elif type(ledger_event) is PacketTaken:
+            self._in_transit.pop(ledger_event.packet, None)
+        elif type(ledger_event) is EntryExecuted and ledger_event.verb in {"merge", "split"}:
+            if ledger_event.outcome not in TAKES_EFFECT:
+                return
+            enrolments = getattr(self._steps[ledger_event.reference].act, "enrolments", ())
+            correction = (ledger_event.verb, frozenset(enrolments))
+            self._requesters.setdefault(correction, set()).add(ledger_event.signer)
+            if ledger_event.outcome == "final":
+                self._requesters_by_entry[ledger_event.entry] = self._requesters.pop(correction)
 
-    def _on_named(self, now: Micros, event: OnLedger, seen: HolderNamed) -> None:
+    def _on_named(self, now: Micros, event: OnLedger, naming: HolderNamed) -> None:
         self.tally.checks += 1
-        before = self._named[event.ledger].get(seen.record)
-        self._named[event.ledger][seen.record] = (now, event, seen)
-        word = (seen.record, seen.version, seen.holder)
+        previous = self._namings[event.ledger].get(naming.record)
+        self._namings[event.ledger][naming.record] = (now, event, naming)
+        identifier = (naming.record, naming.version, naming.holder)
         if event.ledger == self._registry:
-            self._issued.add(word)
-            if before is not None and len(self._asked_in.get(seen.entry, ())) < 2:
-                self._break(now, "identifier.alone", event, event.ledger, seen.record)
-        elif word not in self._issued or (before is not None and seen.version < before[2].version):
-            self._break(now, "identifier.other", event, event.ledger, seen.record)
+            self._issued.add(identifier)
+            if previous is not None and len(self._requesters_by_entry.get(naming.entry, ())) < 2:
+                self._report(now, "identifier.alone", event, event.ledger, naming.record)
+        elif identifier not in self._issued or (previous is not None and naming.version < previous[2].version):
+            self._report(now, "identifier.other", event, event.ledger, naming.record)
 
     def close(self, end: Micros) -> None:
-        """Compare each ledger that has had all its packets with the registry."""
-        waiting = set(self._on_the_way.values())
-        for ledger in (name for name in self._named if name not in waiting):
-            for record, (_, event, seen) in self._named.get(self._registry, {}).items():
-                copy = self._named[ledger].get(record)
-                if copy is None or copy[2].holder != seen.holder:
-                    self._break(end, "identifier.behind", event, ledger, record)
-        self.tally.missed = (
-            observation_sentence("identifier.on-the-way", ledgers=tuple(sorted(waiting))) if waiting else ""
-        )
+        """Compare each ledger that has received all its packets with the registry."""
+        waiting_ledgers = set(self._in_transit.values())
+        for ledger, namings in self._namings.items():
+            if ledger in waiting_ledgers:
+                continue
+            for record, (_, event, registry_naming) in self._namings.get(self._registry, {}).items():
+                copy = namings.get(record)
+                if copy is None or copy[2].holder != registry_naming.holder:
+                    self._report(end, "identifier.behind", event, ledger, record)
 
-    def _break(self, now: Micros, key: str, event: OnLedger, ledger: str, record: str) -> None:
+        self.tally.missed = ""
+        if waiting_ledgers:
+            self.tally.missed = observation_sentence("identifier.on-the-way", ledgers=tuple(sorted(waiting_ledgers)))
+
+    def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, record: str) -> None:
         self.tally.break_(now, key, (event.seen.office,), ((now, event),), ledger=ledger, record=record, at=now)

@@ -1,6 +1,9 @@
-"""The guarantees over several ledgers. They read the trace of the ecosystem, and no state of any border.
+"""The guarantees of the links between ledgers, and the catalogue of all cross-ledger guarantees.
 
-Source of the rules for expiry and answers: Cosmos IBC, ICS-004 (a timeout is proven on the receiver).
+One ledger sends a packet, a relayer carries its proof, and the receiver takes it (accepts or refuses it). The sender
+then settles the packet with the receiver's acknowledgement. The checkers read only the combined trace of all ledgers.
+
+Source of the rules for expiry and acknowledgements: Cosmos IBC, ICS-004 (a timeout is proven on the receiver).
 """
 
 from collections.abc import Callable, Mapping
@@ -40,39 +43,41 @@ TOO_LATE: Final = "too-late"
 RELEASED: Final = "released"
 
 
-class _OverLedgers:
-    """What four of them have in common: a count, and a breach that names its ledger."""
+class _LinkGuarantee:
+    """The base of this module's guarantees: it knows the links, and names the ledger in each violation."""
 
     watches: tuple[type[Event], ...] = (OnLedger,)
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
         self._links = {link.id: link for link in scenario.links}
-        self._sharing = {ledger.name for ledger in scenario.ledgers if clauses.SHARED_RECORDS.is_in(scenario.law)}
-        """The ledgers that are under the edition 2027-01."""
+        self._ledgers_under_2027_law = {
+            ledger.name for ledger in scenario.ledgers if clauses.SHARED_RECORDS.is_in(scenario.law)
+        }
+        """The ledgers whose law has shared records, which came with the edition 2027-01."""
 
-    def _follow_law(self, event: OnLedger) -> None:
-        seen = event.seen
-        if type(seen) is DecisionEnacted and not seen.obstacle and clauses.SHARED_RECORDS.is_in(law_in(seen.concerns)):
-            self._sharing.add(event.ledger)
+    def _track_law(self, ledger: str, decision: DecisionEnacted) -> None:
+        if not decision.obstacle and clauses.SHARED_RECORDS.is_in(law_in(decision.concerns)):
+            self._ledgers_under_2027_law.add(ledger)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _is_locked(self, seen: PacketSent | PacketTaken | PacketSettled) -> bool:
-        """True for a title that moves by a hash lock: without proofs, and home by the clock."""
-        return seen.kind == "title" and self._links[seen.link].proof == "hash-lock"
+    def _is_hash_locked(self, packet_event: PacketSent | PacketTaken | PacketSettled) -> bool:
+        """Return whether the packet moves a title by hash time lock, which needs no proofs and reverts on a timeout."""
+        return packet_event.kind == "title" and self._links[packet_event.link].proof == "hash-lock"
 
-    def _break(self, now: Micros, key: str, event: OnLedger, *earlier: TimedEvent, **facts: object) -> None:
-        evidence = (*earlier, (now, event))
+    def _report(self, now: Micros, key: str, event: OnLedger, *earlier_events: TimedEvent, **facts: object) -> None:
+        evidence = (*earlier_events, (now, event))
         self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
 
 
-class NothingLostBetween(_OverLedgers):
-    """Checks that a packet arrives as it was sent, is settled with its true answer, and is not stuck for a quiet span.
+class NothingLostBetween(_LinkGuarantee):
+    """Checks that a packet arrives as sent, is settled with its true acknowledgement, and does not get stuck.
 
-    A link is quiet while neither ledger has a fault and one relayer works. The span is a minute and ten blocks.
-    A link that has stopped, or may be asleep, is not quiet; and a hash lock may hold until it lapses.
+    A packet is stuck if it waits for a minute plus ten blocks while its link is quiet. A link is quiet while neither
+    ledger has a fault and one relayer works. A link that has stopped, or may be dormant (`heard_within`), is not quiet.
+    A hash lock may hold its packet until it lapses.
     """
 
     name: Final = "nothing-lost-between"
@@ -81,132 +86,175 @@ class NothingLostBetween(_OverLedgers):
     def __init__(self, scenario: Scenario) -> None:
         super().__init__(scenario)
         self._faults = {fault.id: fault for fault in scenario.faults}
-        block_us = {one.name: block_time_us(one, scenario.offices, scenario.network) for one in scenario.ledgers}
+        block_us = {
+            ledger.name: block_time_us(ledger, scenario.offices, scenario.network) for ledger in scenario.ledgers
+        }
         self._allowed_us = {
             link.id: MINUTE + 10 * max(block_us[name] for name in link.between) for link in scenario.links
         }
         self._quiet_since: dict[str, Micros | None] = dict.fromkeys(self._links, 0)
-        self._in_force: set[str] = set()
+        """By link; None while it is not quiet."""
+        self._active_faults: set[str] = set()
         self._sent: dict[str, PacketSent] = {}
-        self._answers: dict[str, PacketTaken] = {}
+        self._receipts: dict[str, PacketTaken] = {}
         self._stopped: set[tuple[str, str]] = set()
-        self._heard_at = {(link.id, name): 0 for link in scenario.links for name in link.between}
-        """By link and ledger: it has heard of the other's ledger time up to this, at least."""
-        self._open: dict[str, tuple[Micros, OnLedger]] = {}
+        self._last_contact = {(link.id, name): 0 for link in scenario.links for name in link.between}
+        """By link and ledger: the latest ledger time of the peer that this ledger is known to have heard of."""
+        self._unsettled: dict[str, tuple[Micros, OnLedger]] = {}
         self._in_review: dict[str, OnLedger] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A packet got one stage further, or a fault began or ended."""
-        if isinstance(event, FaultBegan | FaultEnded):
-            self._check_open(now)
-            (self._in_force.add if type(event) is FaultBegan else self._in_force.discard)(event.fault)
-            for link, since in self._quiet_since.items():
-                self._quiet_since[link] = (now if since is None else since) if self._is_quiet(link) else None
+        """Handle the next stage of a packet, a link that stops or reopens, or a fault that begins or ends."""
+        if type(event) is not OnLedger:
+            assert isinstance(event, FaultBegan | FaultEnded)
+            self._on_fault(now, event)
             return
-        assert type(event) is OnLedger
-        seen = event.seen
-        if type(seen) is PacketSent:
-            self._sent[seen.packet] = seen
-            if seen.kind != "heartbeat":
-                self._open[seen.packet] = (now, event)
-        elif type(seen) is PacketHeld:  # the time of a clerk is not the link's
-            if (waiting := self._open.pop(seen.packet, None)) is not None:
-                self._check_wait(now, *waiting)
-                self._in_review[seen.packet] = waiting[1]
-        elif type(seen) is PacketTaken:
-            self.tally.checks += 1
-            if seen.packet in self._in_review:
-                self._open[seen.packet] = (now, self._in_review.pop(seen.packet))
-            self._answers.setdefault(seen.packet, seen)
-            sent = self._sent.get(seen.packet)
-            self._hear(seen.link, event.ledger, sent)
-            fields = ("link", "number", "kind", "right", "to_office", "expires_at")
-            if sent is None or any(getattr(sent, name) != getattr(seen, name) for name in fields):
-                self._break(now, "nothing-lost-between.not-sent", event, right=seen.right or seen.kind)
-        elif type(seen) is PacketSettled:
-            self.tally.checks += 1
-            if (waiting := self._open.pop(seen.packet, None)) is not None:
-                self._check_wait(now, *waiting)
-            answer = self._answers.get(seen.packet)
-            if seen.reason == RELEASED or (seen.reason and self._is_locked(seen)):
-                return  # given up without an answer
-            self._hear(seen.link, event.ledger, answer)
-            if answer is None or answer.reason != seen.reason:
-                self._break(now, "nothing-lost-between.other-answer", event, right=seen.right or seen.kind)
-        elif type(seen) is ProofRefused and seen.reason == "two-stories":
-            self._check_open(now)
-            self._stopped.add((seen.link, event.ledger))
-            self._quiet_since[seen.link] = None
-        elif type(seen) is MembersBelieved and not seen.signers:
-            self._stopped.discard((seen.link, event.ledger))
-            self._heard_at[seen.link, event.ledger] = seen.ledger_time
-            self._quiet_since[seen.link] = now if self._is_quiet(seen.link) else None
 
-    def _hear(self, link: str, ledger: str, of: PacketSent | PacketTaken | None) -> None:
-        if of is not None and not self._is_locked(of):
-            self._heard_at[link, ledger] = max(self._heard_at[link, ledger], of.ledger_time)
+        ledger_event = event.seen
+        if type(ledger_event) is PacketSent:
+            self._sent[ledger_event.packet] = ledger_event
+            if ledger_event.kind != "heartbeat":
+                self._unsettled[ledger_event.packet] = (now, event)
+        elif type(ledger_event) is PacketHeld:  # the time of a clerk's review does not count against the link
+            if unsettled := self._unsettled.pop(ledger_event.packet, None):
+                sent_at, sent_event = unsettled
+                self._check_wait(now, sent_at, sent_event)
+                self._in_review[ledger_event.packet] = sent_event
+        elif type(ledger_event) is PacketTaken:
+            self._on_taken(now, event, ledger_event)
+        elif type(ledger_event) is PacketSettled:
+            self._on_settled(now, event, ledger_event)
+        elif type(ledger_event) is ProofRefused and ledger_event.reason == "two-stories":  # equivocation stops the link
+            self._check_unsettled(now)
+            self._stopped.add((ledger_event.link, event.ledger))
+            self._quiet_since[ledger_event.link] = None
+        elif type(ledger_event) is MembersBelieved and not ledger_event.signers:  # a motion reopens the link
+            link_id = ledger_event.link
+            self._stopped.discard((link_id, event.ledger))
+            self._last_contact[link_id, event.ledger] = ledger_event.ledger_time
+            self._quiet_since[link_id] = now if self._is_quiet(link_id) else None
+
+    def _on_fault(self, now: Micros, event: FaultBegan | FaultEnded) -> None:
+        self._check_unsettled(now)
+        if type(event) is FaultBegan:
+            self._active_faults.add(event.fault)
+        else:
+            self._active_faults.discard(event.fault)
+
+        for link_id, quiet_since in self._quiet_since.items():
+            if not self._is_quiet(link_id):
+                self._quiet_since[link_id] = None
+            elif quiet_since is None:
+                self._quiet_since[link_id] = now
+
+    def _on_taken(self, now: Micros, event: OnLedger, receipt: PacketTaken) -> None:
+        """Check that the packet arrived as it was sent."""
+        self.tally.checks += 1
+        if receipt.packet in self._in_review:
+            self._unsettled[receipt.packet] = (now, self._in_review.pop(receipt.packet))
+        self._receipts.setdefault(receipt.packet, receipt)
+
+        original = self._sent.get(receipt.packet)
+        self._record_contact(receipt.link, event.ledger, original)
+        fields = ("link", "number", "kind", "right", "to_office", "expires_at")
+        if original is None or any(getattr(original, field) != getattr(receipt, field) for field in fields):
+            self._report(now, "nothing-lost-between.not-sent", event, right=receipt.right or receipt.kind)
+
+    def _on_settled(self, now: Micros, event: OnLedger, settlement: PacketSettled) -> None:
+        """Check that the packet was settled in time, and with the receiver's real acknowledgement."""
+        self.tally.checks += 1
+        if unsettled := self._unsettled.pop(settlement.packet, None):
+            self._check_wait(now, *unsettled)
+        if settlement.reason == RELEASED or (settlement.reason and self._is_hash_locked(settlement)):
+            return  # abandoned without an acknowledgement
+
+        receipt = self._receipts.get(settlement.packet)
+        self._record_contact(settlement.link, event.ledger, receipt)
+        if receipt is None or receipt.reason != settlement.reason:
+            self._report(now, "nothing-lost-between.other-answer", event, right=settlement.right or settlement.kind)
+
+    def _record_contact(self, link_id: str, ledger: str, peer_event: PacketSent | PacketTaken | None) -> None:
+        if peer_event is not None and not self._is_hash_locked(peer_event):
+            self._last_contact[link_id, ledger] = max(self._last_contact[link_id, ledger], peer_event.ledger_time)
 
     def close(self, end: Micros) -> None:
-        """Packets without an answer at the end break it only if they have waited long enough."""
-        self._check_open(end)
-        if self._open:
+        """Check the packets that are unsettled at the end. Only one that has waited too long is a violation."""
+        self._check_unsettled(end)
+        if self._unsettled:
             self.tally.held = self.tally.untested = observation_sentence(
-                "nothing-lost-between.on-the-way", count=len(self._open)
+                "nothing-lost-between.on-the-way", count=len(self._unsettled)
             )
 
-    def _is_quiet(self, link: str) -> bool:
-        faults = [self._faults[name] for name in self._in_force]
-        ends, relayers = self._links[link].between, self._links[link].relayers
-        return self._stopped.isdisjoint((link, name) for name in ends) and not any(
-            fault.what.link == link and fault.what.how != "repeating" and fault.what.relayers in {None, relayers}
-            if isinstance(fault.what, RelayFault)
-            else fault.ledger in ends
-            for fault in faults
-        )
+    def _is_quiet(self, link_id: str) -> bool:
+        link = self._links[link_id]
+        if any((link_id, ledger) in self._stopped for ledger in link.between):
+            return False
 
-    def _check_open(self, now: Micros) -> None:
-        for sent_at, event in self._open.values():
+        for fault_id in self._active_faults:
+            fault = self._faults[fault_id]
+            if isinstance(fault.what, RelayFault):
+                hits_all_relayers = fault.what.link == link_id and fault.what.relayers in {None, link.relayers}
+                if hits_all_relayers and fault.what.how != "repeating":
+                    return False
+            elif fault.ledger in link.between:
+                return False
+        return True
+
+    def _check_unsettled(self, now: Micros) -> None:
+        for sent_at, event in self._unsettled.values():
             self._check_wait(now, sent_at, event)
 
     def _check_wait(self, now: Micros, sent_at: Micros, event: OnLedger) -> None:
-        sent = event.seen
-        assert type(sent) is PacketSent
-        since, allowed_us = self._quiet_since[sent.link], self._allowed_us[sent.link]
-        link = self._links[sent.link]
-        due = max(since or 0, sent_at + 2 * link.expires_us * self._is_locked(sent)) + allowed_us
-        heard_at = min(self._heard_at[link.id, name] for name in link.between)
-        if since is not None and due < now and not 0 < link.heard_within_us < due - heard_at:
+        """Report the packet if it has waited too long on a quiet link."""
+        packet = event.seen
+        assert type(packet) is PacketSent
+        quiet_since = self._quiet_since[packet.link]
+        if quiet_since is None:
+            return
+
+        link = self._links[packet.link]
+        allowed_us = self._allowed_us[packet.link]
+        lock_us = 2 * link.expires_us if self._is_hash_locked(packet) else 0
+        deadline = max(quiet_since, sent_at + lock_us) + allowed_us
+        last_contact = min(self._last_contact[link.id, ledger] for ledger in link.between)
+        may_be_dormant = 0 < link.heard_within_us < deadline - last_contact
+        if deadline < now and not may_be_dormant:
             self.tally.checks += 1
-            facts = {"right": sent.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
-            self.tally.break_(due, "nothing-lost-between.no-answer", (sent.from_office,), ((sent_at, event),), **facts)
+            facts = {"right": packet.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
+            evidence = ((sent_at, event),)
+            self.tally.break_(deadline, "nothing-lost-between.no-answer", (packet.from_office,), evidence, **facts)
 
 
-class TakenOnce(_OverLedgers):
-    """A packet is taken once and settled once, whatever the ledger and the link."""
+class TakenOnce(_LinkGuarantee):
+    """Checks that a packet is taken at most once and settled at most once, on any ledger and link."""
 
     name: Final = "taken-once"
 
     def __init__(self, scenario: Scenario) -> None:
         super().__init__(scenario)
-        self._first: dict[tuple[type[Event], str], TimedEvent] = {}
+        self._first_events: dict[tuple[type[Event], str], TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event at a border."""
+        """Check a packet that is taken or settled."""
         assert type(event) is OnLedger
-        seen = event.seen
-        if isinstance(seen, PacketTaken | PacketSettled):
-            self.tally.checks += 1
-            first = self._first.setdefault((type(seen), seen.packet), (now, event))
-            if first[1] is not event:
-                key = "taken-once.taken" if type(seen) is PacketTaken else "taken-once.settled"
-                self._break(now, key, event, first, right=seen.right or seen.kind, first=first[0])
+        packet_event = event.seen
+        if not isinstance(packet_event, PacketTaken | PacketSettled):
+            return
+
+        self.tally.checks += 1
+        first_record = self._first_events.setdefault((type(packet_event), packet_event.packet), (now, event))
+        first_at, first_event = first_record
+        if first_event is not event:
+            key = "taken-once.taken" if type(packet_event) is PacketTaken else "taken-once.settled"
+            self._report(now, key, event, first_record, right=packet_event.right or packet_event.kind, first=first_at)
 
 
-class ExpiryKept(_OverLedgers):
-    """A packet is too late exactly from its expiry on, by the receiver's ledger time, and only on its answer.
+class ExpiryKept(_LinkGuarantee):
+    """Checks that a packet is refused as too late exactly from its expiry on, by the receiver's ledger time.
 
-    A hash lock lapses at the sender after twice that time, not before, and its secret opens it no longer. No packet is
-    released before its expiry.
+    The sender may treat it as too late only on that acknowledgement, and may not release it by motion before its
+    expiry. A hash lock lapses at the sender after twice the packet's lifetime, not before. Its secret then no longer
+    opens it.
     """
 
     name: Final = "expiry-kept"
@@ -214,51 +262,76 @@ class ExpiryKept(_OverLedgers):
     def __init__(self, scenario: Scenario) -> None:
         super().__init__(scenario)
         self._expires_at: dict[str, Micros] = {}
-        self._late: set[str] = set()
+        self._expired_packets: set[str] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event at a border."""
+        """Record the expiry of a sent packet, or check a later stage of the packet against it."""
         assert type(event) is OnLedger
-        seen = event.seen
-        self._follow_law(event)
-        if type(seen) is PacketSent:
-            lasts_us = (
-                NEVER_EXPIRES if seen.kind in {"key", "holder", *OF_THE_BORDER} else self._links[seen.link].expires_us
-            )
-            self._expires_at[seen.packet] = seen.ledger_time + lasts_us
-        elif type(seen) is PacketHeld and (expires_at := self._expires_at.pop(seen.packet, None)) is not None:
+        ledger_event = event.seen
+        if type(ledger_event) is DecisionEnacted:
+            self._track_law(event.ledger, ledger_event)
+        elif type(ledger_event) is PacketSent:
+            never_expires = ledger_event.kind in {"key", "holder", *OF_THE_BORDER}
+            lifetime_us = NEVER_EXPIRES if never_expires else self._links[ledger_event.link].expires_us
+            self._expires_at[ledger_event.packet] = ledger_event.ledger_time + lifetime_us
+        elif type(ledger_event) is PacketHeld:
+            self._check_held(now, event, ledger_event)
+        elif type(ledger_event) is PacketTaken:
+            self._check_taken(now, event, ledger_event)
+        elif type(ledger_event) is PacketSettled:
+            self._check_settled(now, event, ledger_event)
+
+    def _check_held(self, now: Micros, event: OnLedger, review: PacketHeld) -> None:
+        """Check that a packet held for a clerk's review arrived in time. From then on it cannot expire."""
+        expires_at = self._expires_at.pop(review.packet, None)
+        if expires_at is None:
+            return
+
+        self.tally.checks += 1
+        if review.ledger_time >= expires_at:
+            self._report(now, "expiry-kept.late", event, right=review.right, time=review.ledger_time, expiry=expires_at)
+
+    def _check_taken(self, now: Micros, event: OnLedger, receipt: PacketTaken) -> None:
+        expires_at = self._expires_at.get(receipt.packet)
+        if expires_at is None:
+            return
+
+        self.tally.checks += 1
+        is_refused_as_late = receipt.reason == TOO_LATE
+        if is_refused_as_late:
+            self._expired_packets.add(receipt.packet)
+        has_expired = receipt.ledger_time >= expires_at
+        if is_refused_as_late != has_expired:
+            key = "expiry-kept.early" if is_refused_as_late else "expiry-kept.late"
+            subject = receipt.right or receipt.kind
+            self._report(now, key, event, right=subject, time=receipt.ledger_time, expiry=expires_at)
+
+    def _check_settled(self, now: Micros, event: OnLedger, settlement: PacketSettled) -> None:
+        subject = settlement.right or settlement.kind
+        if self._is_hash_locked(settlement):
             self.tally.checks += 1
-            if seen.ledger_time >= expires_at:
-                self._break(now, "expiry-kept.late", event, right=seen.right, time=seen.ledger_time, expiry=expires_at)
-        elif type(seen) is PacketTaken and (expires_at := self._expires_at.get(seen.packet)) is not None:
+            lapses_at = self._expires_at[settlement.packet] + self._links[settlement.link].expires_us
+            has_lapsed = settlement.ledger_time >= lapses_at
+            if bool(settlement.reason) != has_lapsed:
+                key = "expiry-kept.early" if settlement.reason else "expiry-kept.late"
+                self._report(now, key, event, right=subject, time=settlement.ledger_time, expiry=lapses_at)
+        elif settlement.reason == RELEASED and event.ledger in self._ledgers_under_2027_law:
             self.tally.checks += 1
-            if seen.reason == TOO_LATE:
-                self._late.add(seen.packet)
-            if (seen.reason == TOO_LATE) != (seen.ledger_time >= expires_at):
-                key = "expiry-kept.early" if seen.reason == TOO_LATE else "expiry-kept.late"
-                self._break(now, key, event, right=seen.right or seen.kind, time=seen.ledger_time, expiry=expires_at)
-        elif type(seen) is PacketSettled and self._is_locked(seen):
+            expires_at = self._expires_at[settlement.packet]
+            if settlement.ledger_time < expires_at:
+                self._report(now, "expiry-kept.released", event, right=settlement.right, expiry=expires_at)
+        elif settlement.reason == TOO_LATE:
             self.tally.checks += 1
-            lapses_at = self._expires_at[seen.packet] + self._links[seen.link].expires_us
-            if bool(seen.reason) != (seen.ledger_time >= lapses_at):
-                key = "expiry-kept.early" if seen.reason else "expiry-kept.late"
-                self._break(now, key, event, right=seen.right or seen.kind, time=seen.ledger_time, expiry=lapses_at)
-        elif type(seen) is PacketSettled and seen.reason == RELEASED and event.ledger in self._sharing:
-            self.tally.checks += 1
-            if seen.ledger_time < (expires_at := self._expires_at[seen.packet]):
-                self._break(now, "expiry-kept.released", event, right=seen.right, expiry=expires_at)
-        elif type(seen) is PacketSettled and seen.reason == TOO_LATE:
-            self.tally.checks += 1
-            if seen.packet not in self._late:
-                self._break(now, "expiry-kept.unanswered", event, right=seen.right or seen.kind)
+            if settlement.packet not in self._expired_packets:
+                self._report(now, "expiry-kept.unanswered", event, right=subject)
 
 
-class MembersVouch(_OverLedgers):
-    """A proof that counts has enough signers, all of the newest members that the receiver knows, and is not forged.
+class MembersVouch(_LinkGuarantee):
+    """Checks that an accepted proof is not forged, and has enough signers from the newest members the receiver knows.
 
-    The members of each epoch come from the sender's events, and their number from the scenario or the receiver's
-    motion. Under `heard_within`, members who have handed over are believed no longer than that. An expulsion ends an
-    epoch, so the sender's newest has no expelled office.
+    The members of each epoch come from the sender's events. The number of signatures needed comes from the scenario or
+    the receiver's motion. Under `heard_within`, members who have handed over to a new epoch are trusted for no longer
+    than that. An expulsion ends an epoch, so the sender's newest epoch has no expelled office.
     """
 
     name: Final = "members-vouch"
@@ -271,96 +344,119 @@ class MembersVouch(_OverLedgers):
             (link.id, name, 0): link.signers_of(self._ledgers[name]) for link in scenario.links for name in link.between
         }
         """By link, sender and epoch."""
-        self._known: dict[tuple[str, str], int] = {}
+        self._newest_epoch: dict[tuple[str, str], int] = {}
         """By link and sender: the newest epoch that the receiver has entered."""
-        self._named_at: dict[tuple[str, str, int], Micros] = {}
+        self._handover_at: dict[tuple[str, str, int], Micros] = {}
         """By link, sender and epoch: the ledger time of the handover to it."""
         self._reopened_at: dict[tuple[str, str], Micros] = {}
         self._forged: dict[tuple[str, str], TimedEvent] = {}
-        self._asked: dict[tuple[str, str], int] = {}
-        """By link and receiver: the number of signatures that its motion has set."""
+        self._required_signatures: dict[tuple[str, str], int] = {}
+        """By link and receiver: the number of signatures that the receiver's motion requires."""
         self._in_review: set[str] = set()
         self._expelled: set[tuple[str, str]] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A proof was handed in or counted, or the members changed."""
+        """Handle a proof that is delivered or accepted, or a change of members."""
         if type(event) is ProofCarried:
-            # Too few signatures are enough after a motion; `_check` counts them.
+            # A motion may lower the threshold, so "one-too-few" is not a forgery; `_check_proof` counts the signers.
             if event.how not in {"true", "repeated", "second-story", "one-too-few"}:
                 self._forged[event.ledger, event.reference] = (now, event)
             return
-        assert type(event) is OnLedger
-        seen = event.seen
-        self._follow_law(event)
-        if type(seen) is DecisionEnacted and not seen.obstacle and event.ledger in self._sharing:
-            self._decided(event.ledger, seen)
-        elif type(seen) is MembersListed:
-            self._members[seen.link, event.ledger, seen.epoch] = seen.members
-            self._named_at[seen.link, event.ledger, seen.epoch] = seen.ledger_time
-        elif type(seen) is MembersBelieved:
-            sender = self._links[seen.link].peer_of(event.ledger)
-            if not seen.signers:  # named by the receiver's own motion
-                self._members[seen.link, sender, seen.epoch] = seen.members
-                self._reopened_at[seen.link, sender] = seen.ledger_time
-            elif self._check(now, event, seen.link, seen.epoch - 1, seen.signers) and set(seen.members) != set(
-                self._members.get((seen.link, sender, seen.epoch), ())
-            ):
-                self._break(now, "members-vouch.other-members", event, sender=sender)
-            self._known[seen.link, sender] = seen.epoch
-        elif type(seen) is PacketTaken and seen.packet in self._in_review:
-            self._in_review.remove(seen.packet)
-        elif isinstance(seen, PacketHeld | PacketTaken | PacketSettled):
-            self._in_review.update([seen.packet] * isinstance(seen, PacketHeld))
-            needs_none = not isinstance(seen, PacketHeld) and (self._is_locked(seen) or seen.reason == RELEASED)
-            is_vouched = needs_none or self._check(now, event, seen.link, seen.epoch, seen.signers)
-            if is_vouched and (forged := self._forged.get((event.ledger, seen.reference))):
-                self._break(now, "members-vouch.forged", event, forged)
 
-    def _decided(self, ledger: str, decision: DecisionEnacted) -> None:
+        assert type(event) is OnLedger
+        ledger_event = event.seen
+        if type(ledger_event) is DecisionEnacted:
+            self._track_law(event.ledger, ledger_event)
+            if not ledger_event.obstacle and event.ledger in self._ledgers_under_2027_law:
+                self._on_decision(event.ledger, ledger_event)
+        elif type(ledger_event) is MembersListed:
+            epoch_key = (ledger_event.link, event.ledger, ledger_event.epoch)
+            self._members[epoch_key] = ledger_event.members
+            self._handover_at[epoch_key] = ledger_event.ledger_time
+        elif type(ledger_event) is MembersBelieved:
+            self._on_members_believed(now, event, ledger_event)
+        elif type(ledger_event) is PacketTaken and ledger_event.packet in self._in_review:
+            self._in_review.remove(ledger_event.packet)  # its proof was checked when the review began
+        elif isinstance(ledger_event, PacketHeld | PacketTaken | PacketSettled):
+            self._on_packet(now, event, ledger_event)
+
+    def _on_members_believed(self, now: Micros, event: OnLedger, update: MembersBelieved) -> None:
+        """Check that the previous epoch's members vouched for the new ones, and that these are the sender's."""
+        sender = self._links[update.link].peer_of(event.ledger)
+        epoch_key = (update.link, sender, update.epoch)
+        if not update.signers:  # named by the receiver's own motion
+            self._members[epoch_key] = update.members
+            self._reopened_at[update.link, sender] = update.ledger_time
+        elif self._check_proof(now, event, update.link, update.epoch - 1, update.signers):
+            true_members = self._members.get(epoch_key, ())
+            if set(update.members) != set(true_members):
+                self._report(now, "members-vouch.other-members", event, sender=sender)
+        self._newest_epoch[update.link, sender] = update.epoch
+
+    def _on_packet(self, now: Micros, event: OnLedger, packet: PacketHeld | PacketTaken | PacketSettled) -> None:
+        if isinstance(packet, PacketHeld):
+            self._in_review.add(packet.packet)
+            needs_proof = True
+        else:
+            needs_proof = not self._is_hash_locked(packet) and packet.reason != RELEASED
+
+        if needs_proof and not self._check_proof(now, event, packet.link, packet.epoch, packet.signers):
+            return
+        if forgery := self._forged.get((event.ledger, packet.reference)):
+            self._report(now, "members-vouch.forged", event, forgery)
+
+    def _on_decision(self, ledger: str, decision: DecisionEnacted) -> None:
         if decision.kind == "expel-office":
             self._expelled.add((ledger, decision.concerns))
         elif decision.kind == "admit-office":
             self._expelled.discard((ledger, decision.concerns))
-        elif (change := change_in(decision.concerns)) and change.signatures:
-            self._asked[change.link, ledger] = change.signatures
+        else:
+            change = change_in(decision.concerns)
+            if change and change.signatures:
+                self._required_signatures[change.link, ledger] = change.signatures
 
-    def _check(self, now: Micros, event: OnLedger, link: str, epoch: int, signers: tuple[OfficeId, ...]) -> bool:
+    def _check_proof(
+        self, now: Micros, event: OnLedger, link_id: str, epoch: int, signers: tuple[OfficeId, ...]
+    ) -> bool:
+        """Check the signers of an accepted proof. Return whether the guarantee is still unviolated."""
         self.tally.checks += 1
-        sender = self._links[link].peer_of(event.ledger)
-        members = self._members.get((link, sender, epoch), ())
-        needed = self._links[link].needed(self._ledgers[sender].consensus.model, max(1, len(members)))
-        needed = self._asked.get((link, event.ledger), needed)
-        count, within_us = len(set(signers) & set(members)), self._links[link].heard_within_us
-        ended_at = self._named_at.get((link, sender, epoch + 1))
+        link = self._links[link_id]
+        sender = link.peer_of(event.ledger)
+        members = self._members.get((link_id, sender, epoch), ())
+        default_needed = link.needed(self._ledgers[sender].consensus.model, max(1, len(members)))
+        needed = self._required_signatures.get((link_id, event.ledger), default_needed)
+        signer_count = len(set(signers) & set(members))
+
         assert isinstance(event.seen, BorderEvent)
-        if epoch < self._known.get((link, sender), 0):
-            self._break(now, "members-vouch.old", event, sender=sender, signers=signers)
-        elif (
-            within_us
-            and ended_at is not None
-            and event.seen.ledger_time > max(ended_at, self._reopened_at.get((link, sender), 0)) + within_us
-        ):
-            self._break(now, "members-vouch.unheard", event, sender=sender, signers=signers, ended=ended_at)
-        elif ended_at is None and (expelled := tuple(one for one in members if (sender, one) in self._expelled)):
-            self._break(now, "members-vouch.expelled", event, sender=sender, signers=expelled)
-        elif count < needed:
-            self._break(now, "members-vouch.few", event, sender=sender, count=count, needed=needed)
+        epoch_ended_at = self._handover_at.get((link_id, sender, epoch + 1))
+        is_trust_expired = False
+        expelled_members: tuple[OfficeId, ...] = ()
+        if epoch_ended_at is None:
+            expelled_members = tuple(office for office in members if (sender, office) in self._expelled)
+        elif link.heard_within_us:
+            trusted_from = max(epoch_ended_at, self._reopened_at.get((link_id, sender), 0))
+            is_trust_expired = event.seen.ledger_time > trusted_from + link.heard_within_us
+
+        if epoch < self._newest_epoch.get((link_id, sender), 0):
+            self._report(now, "members-vouch.old", event, sender=sender, signers=signers)
+        elif is_trust_expired:
+            self._report(now, "members-vouch.unheard", event, sender=sender, signers=signers, ended=epoch_ended_at)
+        elif expelled_members:
+            self._report(now, "members-vouch.expelled", event, sender=sender, signers=expelled_members)
+        elif signer_count < needed:
+            self._report(now, "members-vouch.few", event, sender=sender, count=signer_count, needed=needed)
         return self.tally.breach is None
 
 
 OVER_LEDGERS: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
-    SameRecord.name: lambda scenario: SameRecord(scenario, NothingLostBetween(scenario))
-} | {
-    guarantee.name: guarantee
-    for guarantee in (
-        OneTitle,
-        NothingLostBetween,
-        TakenOnce,
-        ExpiryKept,
-        MembersVouch,
-        FollowsByItsTest,
-        RevokedEverywhere,
-        OneIdentifier,
-    )
+    SameRecord.name: lambda scenario: SameRecord(scenario, NothingLostBetween(scenario)),
+    OneTitle.name: OneTitle,
+    NothingLostBetween.name: NothingLostBetween,
+    TakenOnce.name: TakenOnce,
+    ExpiryKept.name: ExpiryKept,
+    MembersVouch.name: MembersVouch,
+    FollowsByItsTest.name: FollowsByItsTest,
+    RevokedEverywhere.name: RevokedEverywhere,
+    OneIdentifier.name: OneIdentifier,
 }
-"""The guarantees by name, in the order of reports."""
+"""The factory of each cross-ledger guarantee by name, in the order of reports."""

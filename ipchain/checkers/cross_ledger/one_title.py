@@ -1,6 +1,7 @@
-"""The guarantee `one-title`: at every moment a title is on one ledger, or on its way to exactly one.
+"""The guarantee `one-title`: at every moment the title to a right is on one ledger, or in transit to exactly one.
 
-It follows the packets in the trace of the ecosystem, and holds against them what the ledgers enter and show.
+The checker follows the title's packets in the combined trace of all ledgers. It compares that location with the entries
+that each ledger makes, and with what each reports at the end. A violation's key names a sentence `one-title.<key>`.
 """
 
 from typing import Final
@@ -17,7 +18,10 @@ _DEALINGS: Final = frozenset({"assign", "license", "surrender", "extend"})
 
 
 class _Title(Struct):
-    """Where one title is. Either `holder` is a ledger, or `packet` is on its way."""
+    """The location of one title: either `holder` names a ledger, or `packet` is in transit.
+
+    `filed_on` is the ledger of the original filing, `since` the last move, and `sent` every packet that has carried it.
+    """
 
     filed_on: str
     holder: str
@@ -27,100 +31,125 @@ class _Title(Struct):
     """By ledger: the packet with which the title last left it, until that is settled or the title is back."""
     sent: set[str] = set()
     heights: dict[str, Height] = {}
-    """By ledger: the height at which the title last came or left."""
+    """By ledger: the height at which the title last arrived or left."""
 
 
 class OneTitle:
-    """Only the ledger with the title enters a sale or sends it on, and a sender enters no dealing meanwhile."""
+    """Checks that only the ledger with the title records an assignment or sends the title on.
+
+    While the title is in transit, its sender must not record any dealing.
+    """
 
     name: Final = "one-title"
     watches: tuple[type[Event], ...] = (OnLedger, TitleShown)
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
-        self._by_lock = {link.id for link in scenario.links if link.proof == "hash-lock"}
+        self._hash_lock_links = {link.id for link in scenario.links if link.proof == "hash-lock"}
         self._titles: dict[str, _Title] = {}
-        self._held: dict[str, str] = {right: one.ledger for one in scenario.holdings for right in one.named}
-        """The ledger of each existing right."""
+        self._imported_on: dict[str, str] = {
+            right: holding.ledger for holding in scenario.holdings for right in holding.named
+        }
+        """The ledger of each right that existed before the run."""
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A filing, a dealing, a packet with a title, or what a ledger says of a title at the end."""
+        """Handle a filing, a dealing, a packet with a title, or a ledger's final report of a title."""
         if type(event) is TitleShown:
-            self._shown(now, event)
+            self._check_final_location(now, event)
             return
         assert type(event) is OnLedger
-        seen = event.seen
-        if type(seen) is EntryExecuted and seen.outcome in TAKES_EFFECT:
-            self._entered(now, event, seen)
-        elif type(seen) is ItemsKept and "/" in seen.right:
-            # Only the ledger that has split a right off writes its first items.
-            self._titles.setdefault(seen.right, _Title(event.ledger, event.ledger, (now, event)))
-        elif isinstance(seen, PacketSent | PacketTaken | PacketSettled) and seen.kind == "title":
+        ledger_event = event.seen
+        if type(ledger_event) is EntryExecuted and ledger_event.outcome in TAKES_EFFECT:
+            self._check_entry(now, event, ledger_event)
+        elif type(ledger_event) is ItemsKept and "/" in ledger_event.right:
+            # A division, named "parent/...". Only the ledger that divided the right writes its first items.
+            self._titles.setdefault(ledger_event.right, _Title(event.ledger, event.ledger, (now, event)))
+        elif isinstance(ledger_event, PacketSent | PacketTaken | PacketSettled) and ledger_event.kind == "title":
             self.tally.checks += 1
-            title = self._title(seen.right, now, event)
-            title.heights[event.ledger], place = seen.height, (title.holder, title.packet)
-            if key := self._follow(title, event.ledger, seen):
-                self._break(now, key, event, seen.right, title)
-            if place != (title.holder, title.packet):
+            title = self._get_or_add_title(ledger_event.right, now, event)
+            title.heights[event.ledger] = ledger_event.height
+            previous_location = (title.holder, title.packet)
+            if violation_key := self._move_title(title, event.ledger, ledger_event):
+                self._report(now, violation_key, event, ledger_event.right, title)
+            if previous_location != (title.holder, title.packet):
                 title.since = (now, event)
 
-    def _title(self, right: str, now: Micros, event: OnLedger) -> _Title:
-        """A right that was split off another begins on the ledger where that one was filed."""
-        whole = self._titles.get(right.partition("/")[0])
-        ledger = self._held.get(right.partition("/")[0], event.ledger) if whole is None else whole.filed_on
+    def _get_or_add_title(self, right: str, now: Micros, event: OnLedger) -> _Title:
+        """Return the right's title. That of a division starts on the ledger where its parent was filed."""
+        parent_right = right.partition("/")[0]
+        parent_title = self._titles.get(parent_right)
+        ledger = self._imported_on.get(parent_right, event.ledger) if parent_title is None else parent_title.filed_on
         return self._titles.setdefault(right, _Title(ledger, ledger, (now, event)))
 
-    def _entered(self, now: Micros, event: OnLedger, seen: EntryExecuted) -> None:
-        if seen.verb != "register" and seen.verb not in _DEALINGS:
+    def _check_entry(self, now: Micros, event: OnLedger, entry: EntryExecuted) -> None:
+        if entry.verb != "register" and entry.verb not in _DEALINGS:
             return
-        title = self._title(seen.right, now, event)
-        is_on_its_way = bool(title.packet) and title.awaited.get(event.ledger) == title.packet
-        if is_on_its_way or seen.verb in {"register", "assign"}:
+        title = self._get_or_add_title(entry.right, now, event)
+        is_leaving_this_ledger = bool(title.packet) and title.awaited.get(event.ledger) == title.packet
+        if is_leaving_this_ledger or entry.verb in {"register", "assign"}:
             self.tally.checks += 1
             if title.holder != event.ledger:
-                self._break(now, "two" if title.holder else "dealt", event, seen.right, title)
+                self._report(now, "two" if title.holder else "dealt", event, entry.right, title)
 
-    def _follow(self, title: _Title, ledger: str, seen: PacketSent | PacketTaken | PacketSettled) -> str:
-        """Move the title as the event says. Returns the key of the breach, if it is one."""
-        if isinstance(seen, PacketSent):
+    def _move_title(self, title: _Title, ledger: str, packet_event: PacketSent | PacketTaken | PacketSettled) -> str:
+        """Move the title as the event says. Return the key of the violation, or an empty string if there is none."""
+        packet = packet_event.packet
+        if isinstance(packet_event, PacketSent):
             if title.holder != ledger:
-                return "two" if title.holder else "second"
-            title.holder, title.packet, title.awaited[ledger] = "", seen.packet, seen.packet
-            title.sent.add(seen.packet)
+                return _classify_duplicate(title)
+            title.holder = ""
+            title.packet = packet
+            title.awaited[ledger] = packet
+            title.sent.add(packet)
             return ""
-        is_on_its_way = title.packet == seen.packet
-        if isinstance(seen, PacketTaken):
-            if seen.reason:
+
+        is_in_transit = title.packet == packet
+        is_refused = bool(packet_event.reason)
+        if isinstance(packet_event, PacketTaken):
+            if is_refused:
                 return ""
             title.awaited.pop(ledger, None)
-        elif title.awaited.get(ledger) != seen.packet:
-            return ""  # the title has come back before this answer
+        elif title.awaited.get(ledger) != packet:
+            return ""  # the title has come back before this acknowledgement
         else:
             del title.awaited[ledger]
-            if not seen.reason:
-                return "none" if is_on_its_way else ""
-        if is_on_its_way:
-            title.holder, title.packet = ledger, ""
-            return ""
-        if seen.packet not in title.sent:
-            return "false"
-        if seen.link in self._by_lock:
-            return "lock"
-        return "released" if seen.reason == "released" else "two" if title.holder else "second"
+            if not is_refused:
+                return "none" if is_in_transit else ""
 
-    def _shown(self, now: Micros, event: TitleShown) -> None:
+        # This ledger now claims the title: as the receiver that accepted it, or as the sender that takes it back.
+        if is_in_transit:
+            title.holder = ledger
+            title.packet = ""
+            return ""
+        if packet not in title.sent:
+            return "false"
+        if packet_event.link in self._hash_lock_links:
+            return "lock"
+        if packet_event.reason == "released":
+            return "released"
+        return _classify_duplicate(title)
+
+    def _check_final_location(self, now: Micros, event: TitleShown) -> None:
         title = self._titles.get(event.right)
         if title is None or event.height < title.heights.get(event.ledger, 0):
             return  # the offices that have seen the title's last move are down
+
         self.tally.checks += 1
-        if (event.title == "here") != (event.ledger == title.holder):
-            key = "none" if event.ledger == title.holder else "two" if title.holder else "second"
+        claims_title = event.title == "here"
+        has_title = event.ledger == title.holder
+        if claims_title != has_title:
+            key = "none" if has_title else _classify_duplicate(title)
             facts = {"right": event.right, "ledger": event.ledger, "holder": title.holder, "at": now}
             self.tally.break_(now, f"one-title.{key}", (event.office,), (title.since, (now, event)), **facts)
 
-    def _break(self, now: Micros, key: str, event: OnLedger, right: str, title: _Title) -> None:
+    def _report(self, now: Micros, key: str, event: OnLedger, right: str, title: _Title) -> None:
         facts = {"right": right, "ledger": event.ledger, "holder": title.holder, "at": now}
         self.tally.break_(now, f"one-title.{key}", (event.seen.office,), (title.since, (now, event)), **facts)
+
+
+def _classify_duplicate(title: _Title) -> str:
+    """Return the violation's key when a ledger claims a title that is on another ledger, or else in transit."""
+    return "two" if title.holder else "second"

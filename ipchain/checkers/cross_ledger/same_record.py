@@ -1,11 +1,11 @@
 """The guarantee `same-record`: two linked ledgers end with the same items of a right, as far as their link shares them.
 
-It compares the versions that each has written or copied, and what each shows of the right at the end. News that is
-still on its way excuses a difference only within the quiet span of `nothing-lost-between`.
+It compares the item versions that each ledger has written or copied, and the record that each reports at the end. An
+update that is still in transit excuses a difference only as long as `nothing-lost-between` allows it to wait.
 
-On the way there, news of a right comes in order and brings no older version. Divisions have their parent's links.
+During the run, updates of a right must arrive in order and bring no older version. A division has its parent's links.
 
-Two titles are the matter of `one-title`, so the owners of such a right are not compared.
+A right with two titles violates `one-title`, and is not compared here.
 """
 
 from typing import Final
@@ -20,48 +20,51 @@ from ipchain.trace import Event, FaultBegan, FaultEnded, ItemsCopied, ItemsKept,
 
 
 class SameRecord:
-    """`waits` is a `nothing-lost-between` of its own, which says whether a packet has waited too long."""
+    """Checks `same-record`. `delivery` is a private `nothing-lost-between`, which says whether a packet is overdue."""
 
     name: Final = "same-record"
     watches: tuple[type[Event], ...] = (OnLedger, FaultBegan, FaultEnded, RecordShown)
 
-    def __init__(self, scenario: Scenario, waits: Guarantee) -> None:
+    def __init__(self, scenario: Scenario, delivery: Guarantee) -> None:
         self.tally = CheckCount()
         self._links = {link.id: link for link in scenario.links}
-        self._spread, self._waits = Spread(scenario), waits
-        self._shown: dict[tuple[str, str], RecordShown] = {}
+        self._spread = Spread(scenario)
+        self._delivery = delivery
+        self._final_records: dict[tuple[str, str], RecordShown] = {}
         self._heights: dict[tuple[str, str], Height] = {}
         """By ledger and right: the height of its last change."""
-        self._last_news: dict[tuple[str, str, str], int] = {}
-        """By ledger, link and undivided right: the number of the last news that came."""
-        self._reopened: set[str] = set()
+        self._last_update: dict[tuple[str, str, str], int] = {}
+        """By ledger, link and undivided right: the number of the last update that arrived."""
+        self._reopened_links: set[str] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Follow the items and the packets, or note what a ledger shows at the end."""
+        """Track the items and the packets, or note the record that a ledger reports at the end."""
         if type(event) is RecordShown:
             if event.height >= self._heights.get((event.ledger, event.right), 0):
-                self._shown[event.ledger, event.right] = event
+                self._final_records[event.ledger, event.right] = event
             return
         if type(event) is OnLedger and type(event.seen) is ItemsCopied:
             self._check_order(now, event, event.seen)
         elif type(event) is OnLedger and type(event.seen) is MembersBelieved and not event.seen.signers:
-            self._reopened.add(event.seen.link)
+            self._reopened_links.add(event.seen.link)
         self._spread.observe(now, event)
-        self._waits.observe(now, event)
+        self._delivery.observe(now, event)
         if type(event) is OnLedger and isinstance(event.seen, ItemsKept | ItemsCopied):
             self._heights[event.ledger, event.seen.right] = event.seen.height
 
-    def _check_order(self, now: Micros, event: OnLedger, seen: ItemsCopied) -> None:
-        """What a reopened link brings again replaces whatever it brought before."""
-        about, held = (event.ledger, seen.link, seen.right.partition("/")[0]), self._spread.held
-        is_stale = any(version < held.get((event.ledger, seen.right), {}).get(key, 0) for key, version in seen.newer)
-        if seen.number < self._last_news.get(about, 0) or (is_stale and seen.link not in self._reopened):
-            facts = {"right": seen.right, "ledger": event.ledger, "at": now}
-            self.tally.break_(now, "same-record.stale", (seen.office,), ((now, event),), **facts)
-        self._last_news[about] = seen.number
+    def _check_order(self, now: Micros, event: OnLedger, update: ItemsCopied) -> None:
+        """Check that an update is not older than what the ledger has. Only a reopened link may lower versions."""
+        stream = (event.ledger, update.link, update.right.partition("/")[0])
+        is_out_of_order = update.number < self._last_update.get(stream, 0)
+        versions = self._spread.held.get((event.ledger, update.right), {})
+        is_stale = any(version < versions.get(key, 0) for key, version in update.newer)
+        if is_out_of_order or (is_stale and update.link not in self._reopened_links):
+            facts = {"right": update.right, "ledger": event.ledger, "at": now}
+            self.tally.break_(now, "same-record.stale", (update.office,), ((now, event),), **facts)
+        self._last_update[stream] = update.number
 
-    def _published(self) -> list[tuple[str, str]]:
-        """The pairs of a right and a link on which it is published, or its parent is."""
+    def _list_published(self) -> list[tuple[str, str]]:
+        """List the pairs of a right and a link on which the right, or its parent, is published."""
         crossed = self._spread.crossed_links
         divisions = [(right, link) for _, right in self._spread.held for link in self._links if "/" in right]
         inherited = [(right, link) for right, link in divisions if (right.rpartition("/")[0], link) in crossed]
@@ -69,27 +72,39 @@ class SameRecord:
 
     def close(self, end: Micros) -> None:
         """Compare the two ends of each link that a right has crossed."""
-        self._waits.close(end)
-        for right, name in self._published():
-            link = self._links[name]
-            shown = [one for ledger in link.between if (one := self._shown.get((ledger, right)))]
-            is_excused = self._spread.is_on_its_way(right) and self._waits.tally.breach is None
-            if is_excused or len({one.filing for one in shown}) > 1:
-                continue  # two ledgers may have filed different rights under one name
-            self.tally.checks += 1
-            if differing := self._differing(right, link, shown):
-                what = tuple(observation_sentence(f"same-record.{word}") for word in differing)
-                facts = {"right": right, "first": link.between[0], "second": link.between[1], "what": what}
-                evidence = tuple((end, one) for one in shown)
-                self.tally.break_(end, "same-record.differ", tuple(one.office for one in shown), evidence, **facts)
+        self._delivery.close(end)
+        for right, link_id in self._list_published():
+            link = self._links[link_id]
+            records = [
+                self._final_records[ledger, right] for ledger in link.between if (ledger, right) in self._final_records
+            ]
+            if self._spread.is_on_its_way(right) and self._delivery.tally.breach is None:
+                continue
+            if len({record.filing for record in records}) > 1:
+                continue  # two ledgers have filed different rights under one name
 
-    def _differing(self, right: str, link: LedgerLink, shown: list[RecordShown]) -> list[str]:
-        first, second = (self._spread.held.get((ledger, right), {}) for ledger in link.between)
-        words = {shared_as(key[0]) for key, _ in first.items() ^ second.items() if key[0] != "filing"}
-        if len(shown) == len(link.between):
-            # What is shown of an interest depends on whether its part lives.
-            rows = {word for word, _ in set(shown[0].rows) ^ set(shown[1].rows)}
-            words |= rows if {"title", "parts"} <= set(link.shares) else rows - {"interests", "parts"}
-        if sum(one.title == "here" for (_, name), one in self._shown.items() if name == right) > 1:
+            self.tally.checks += 1
+            if categories := self._find_differences(right, link, records):
+                differences = tuple(observation_sentence(f"same-record.{category}") for category in categories)
+                facts = {"right": right, "first": link.between[0], "second": link.between[1], "what": differences}
+                offices = tuple(record.office for record in records)
+                evidence = tuple((end, record) for record in records)
+                self.tally.break_(end, "same-record.differ", offices, evidence, **facts)
+
+    def _find_differences(self, right: str, link: LedgerLink, records: list[RecordShown]) -> list[str]:
+        """List the categories of items, among those that the link shares, in which the two ledgers differ."""
+        first_versions, second_versions = (self._spread.held.get((ledger, right), {}) for ledger in link.between)
+        differing_versions = first_versions.items() ^ second_versions.items()
+        categories = {shared_as(key[0]) for key, _ in differing_versions if key[0] != "filing"}
+
+        if len(records) == len(link.between):
+            row_categories = {category for category, _ in set(records[0].rows) ^ set(records[1].rows)}
+            if not {"title", "parts"} <= set(link.shares):
+                # What a ledger reports of an interest depends on whether its part is in force.
+                row_categories -= {"interests", "parts"}
+            categories |= row_categories
+
+        title_count = sum(record.title == "here" for (_, name), record in self._final_records.items() if name == right)
+        if title_count > 1:
             return []
-        return [word for word in link.shares if word in words]
+        return [category for category in link.shares if category in categories]

@@ -1,4 +1,4 @@
-"""Selects the checkers over several ledgers, and joins their verdicts with those of each ledger."""
+"""Builds the checkers that span several ledgers, and merges their verdicts with those of each ledger."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -23,22 +23,29 @@ from ipchain.scenario.sections.metric_words import REGISTRY_METRICS
 
 
 def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
-    """A checker for each expectation that no single ledger judges, then the remaining built-in guarantees."""
-    names = [ledger.name for ledger in scenario.ledgers]
-    written = [one for one in scenario.expect if not any(is_judged_on(one, name) for name in names)]
-    named = {one.check.guarantee for one in written if isinstance(one.check, Always) and when_of(one).is_always}
-    # A link is as good as the ledgers at its ends, and as its signers.
-    is_promised = all(map(is_within_fault_bound, ledgers_of(scenario))) and links_promise(scenario)
-    severity: Literal["must", "should"] = "must" if is_promised else "should"
-    built_in = [OVER_LEDGERS[name] for name in link_guarantees(scenario) if scenario.built_in and name not in named]
-    return (
-        *(checker_over_ledgers(one, scenario) for one in written),
-        *(GuaranteeChecker(make(scenario), severity=severity) for make in built_in),
-    )
+    """Build a checker for each expectation that no single ledger checks, then for the remaining built-in guarantees."""
+    expectations = [expectation for expectation in scenario.expect if _spans_ledgers(expectation, scenario)]
+    requested_guarantees = {
+        expectation.check.guarantee
+        for expectation in expectations
+        if isinstance(expectation.check, Always) and when_of(expectation).is_always
+    }
+    checkers = [checker_over_ledgers(expectation, scenario) for expectation in expectations]
+
+    # A link is only as safe as the ledgers at its ends, and as its signers.
+    is_guaranteed = all(map(is_within_fault_bound, ledgers_of(scenario))) and links_promise(scenario)
+    severity: Literal["must", "should"] = "must" if is_guaranteed else "should"
+    built_in = [name for name in link_guarantees(scenario) if scenario.built_in and name not in requested_guarantees]
+    checkers.extend(GuaranteeChecker(OVER_LEDGERS[name](scenario), severity=severity) for name in built_in)
+    return tuple(checkers)
+
+
+def _spans_ledgers(expectation: Expectation, scenario: Scenario) -> bool:
+    return not any(is_judged_on(expectation, ledger.name) for ledger in scenario.ledgers)
 
 
 def checker_over_ledgers(expectation: Expectation, scenario: Scenario) -> Checker:
-    """The checker of an expectation that no single ledger judges."""
+    """Build the checker of an expectation that no single ledger checks."""
     check = expectation.check
     if isinstance(check, Always):
         return GuaranteeChecker(OVER_LEDGERS[check.guarantee](scenario), expectation)
@@ -54,33 +61,42 @@ def checker_over_ledgers(expectation: Expectation, scenario: Scenario) -> Checke
 
 
 def joined_verdicts(
-    scenario: Scenario, own: Sequence[Verdict], of_ledgers: Mapping[str, Sequence[Verdict]]
+    scenario: Scenario, cross_ledger_verdicts: Sequence[Verdict], verdicts_by_ledger: Mapping[str, Sequence[Verdict]]
 ) -> tuple[Verdict, ...]:
-    """One verdict for each check: expectations in file order, then guarantees.
+    """Merge the verdicts into one per check: expectations in file order, then built-in guarantees.
 
-    A check that several ledgers judge gets the worst of their verdicts.
+    A check that runs on several ledgers gets the worst of their verdicts.
     """
-    found: dict[tuple[bool, str], list[tuple[str, Verdict]]] = {(one.built_in, one.id): [("", one)] for one in own}
-    for ledger, verdicts in of_ledgers.items():
-        for one in verdicts:
-            found.setdefault((one.built_in, one.id), []).append((ledger, one))
-    places = {(False, one.id): place for place, one in enumerate(scenario.expect)}
-    return tuple(_worst(found[key]) for key in sorted(found, key=lambda key: places.get(key, len(places))))
+    verdicts_by_check: dict[tuple[bool, str], list[tuple[str, Verdict]]] = {
+        (verdict.built_in, verdict.id): [("", verdict)] for verdict in cross_ledger_verdicts
+    }
+    for ledger, verdicts in verdicts_by_ledger.items():
+        for verdict in verdicts:
+            verdicts_by_check.setdefault((verdict.built_in, verdict.id), []).append((ledger, verdict))
+
+    file_order = {(False, expectation.id): index for index, expectation in enumerate(scenario.expect)}
+    checks = sorted(verdicts_by_check, key=lambda check: file_order.get(check, len(file_order)))
+    return tuple(_pick_worst(verdicts_by_check[check]) for check in checks)
 
 
-def _worst(verdicts: Sequence[tuple[str, Verdict]]) -> Verdict:
-    ledger, worst = min(verdicts, key=lambda one: _rank(one[1]))
+def _pick_worst(verdicts: Sequence[tuple[str, Verdict]]) -> Verdict:
+    """Pick the worst verdict of one check, and name its ledger. A cross-ledger verdict has an empty ledger name."""
+    ledger, worst = min(verdicts, key=lambda ledger_and_verdict: _rank(ledger_and_verdict[1]))
     if not ledger:
         return worst
     if worst.finding is Finding.HOLDS and len(verdicts) > 1:
-        checks = sum(one.checks for _, one in verdicts)
+        checks = sum(verdict.checks for _, verdict in verdicts)
         return replace(worst, checks=checks, observed=observation_sentence("held", checks=checks))
     return replace(worst, observed=observation_sentence("on-ledger", ledger=ledger, what=worst.observed))
 
 
 def _rank(verdict: Verdict) -> tuple[bool, bool, bool, bool, bool]:
-    """The lowest decides. A built-in guarantee that had nothing to check comes last, unless it left a right."""
-    is_idle = verdict.built_in and verdict.finding is Finding.NOT_TESTED and not verdict.checks
-    has_left = getattr(verdict.observed, "key", "").startswith("left")
-    holds, is_untested = verdict.finding is Finding.HOLDS, verdict.finding is Finding.NOT_TESTED
-    return is_idle and not has_left, holds, verdict.severity != "must", is_untested, is_idle
+    """Return a sort key that puts the worst verdict first.
+
+    A built-in guarantee that had nothing to check comes last, unless that is because it had to skip a right.
+    """
+    holds = verdict.finding is Finding.HOLDS
+    is_untested = verdict.finding is Finding.NOT_TESTED
+    is_idle = verdict.built_in and is_untested and not verdict.checks
+    has_skipped_right = getattr(verdict.observed, "key", "").startswith("left")
+    return is_idle and not has_skipped_right, holds, verdict.severity != "must", is_untested, is_idle

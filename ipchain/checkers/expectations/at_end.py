@@ -1,12 +1,13 @@
 """`at_end`: checks a right in the offices' copies, or whether an office is running, at the end of the run.
 
 A right's status at an office is its state in that office's own register. If that register has no part of the right,
-every register in the office's copy counts. Licensees are compared as a set. So it is with classes, pledgees, lost
-challenges and owners in law; where the law leaves one of these unknown, the expectation is not tested.
+every register in the office's copy counts. The same goes for classes, pledgees, lost challenges and owners in law;
+where the law leaves one of these unknown, the expectation is not tested. The order of licensees does not matter.
 The last day is that of each office's own register; at least one of them must have the right.
 """
 
 from collections.abc import Iterator
+from datetime import date
 from typing import Final
 
 from ipchain.checkers.timeline import Timeline
@@ -26,7 +27,7 @@ from ipchain.trace import Event, ItemsShown, LastDayShown, LedgerShown, Register
 
 
 class AtEndChecker:
-    """Compares the final state with the expectation. A stopped office shows no register."""
+    """Compares the final state with the expectation. A stopped office reports no register."""
 
     __slots__ = (
         "_check",
@@ -71,145 +72,186 @@ class AtEndChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the final state with the expected one."""
-        answer = self._of_office(end) if self._check.office is not None else self._of_right(end)
-        return verdict_on(self._expectation, answer)
+        result = self._check_office_state(end) if self._check.office is not None else self._check_right(end)
+        return verdict_on(self._expectation, result)
 
-    def _of_office(self, end: Micros) -> CheckResult:
-        office, wanted = self._check.office, self._check.state
+    def _check_office_state(self, end: Micros) -> CheckResult:
+        office = self._check.office
         assert office is not None
-        shown = self._ledgers.get(office)
-        if shown is None or not self._timeline.completed:
-            return self._cut_short(end)
-        state = "up" if shown[1].up else "stopped"
-        observed = observation_sentence("observed:at_end.state", office=office, state=state)
-        if state == wanted:
-            return CheckResult(Finding.HOLDS, observed, offices=(office,), evidence=(shown,))
-        return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, end, (office,), (shown,))
+        record = self._ledgers.get(office)
+        if record is None or not self._timeline.completed:
+            return self._report_cut_short(end)
 
-    def _of_right(self, end: Micros) -> CheckResult:
+        _, ledger = record
+        state = "up" if ledger.up else "stopped"
+        observed = observation_sentence("observed:at_end.state", office=office, state=state)
+        if state == self._check.state:
+            return CheckResult(Finding.HOLDS, observed, offices=(office,), evidence=(record,))
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, end, (office,), (record,))
+
+    def _check_right(self, end: Micros) -> CheckResult:
         check = self._check
         if not self._timeline.completed or not self._ledgers:
-            return self._cut_short(end)
+            return self._report_cut_short(end)
         stopped = tuple(office for office in check.at_offices if self._is_stopped(office))
         if len(stopped) == len(check.at_offices):
             return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
-        wrong: list[OfficeId] = []
+
+        failing_offices: list[OfficeId] = []
         evidence: list[TimedEvent] = []
-        said: list[str] = []
+        sentences: list[str] = []
         unknown: set[OfficeId] = set()
         for office in check.at_offices:
             if office in stopped:
                 continue
-            shown = self._registers.get(office)
-            differences = self._differences(office, None if shown is None else shown[1])
-            if shown is not None and check.asks_for_items:
-                items = self._items.get(office)
-                differences += tuple(self._other_items(items, unknown)) if items else ()
-                unknown.update(() if items else (office,))
-            if shown is not None and check.last_day is not None:
-                differences += tuple(self._other_last_day(shown[1], unknown))
-            if differences:
-                wrong.append(office)
-                said.append(observation_sentence("observed:at_end.office", office=office, what=differences))
-                if shown is not None:
-                    evidence.append(shown)
+            if differences := self._find_differences(office, unknown):
+                failing_offices.append(office)
+                sentences.append(observation_sentence("observed:at_end.office", office=office, what=differences))
+                if office in self._registers:
+                    evidence.append(self._registers[office])
+
         checks = len(check.at_offices) - len(stopped)
-        if wrong:
-            observed = observation_sentence("observed:at_end.offices", offices=tuple(said))
-            return CheckResult(Finding.DOES_NOT_HOLD, observed, checks, end, tuple(wrong), tuple(evidence[:3]))
+        if failing_offices:
+            observed = observation_sentence("observed:at_end.offices", offices=tuple(sentences))
+            return CheckResult(
+                Finding.DOES_NOT_HOLD, observed, checks, end, tuple(failing_offices), tuple(evidence[:3])
+            )
         if stopped:
             return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         if unknown:
             return untested(observation_sentence("at_end.unknown", offices=tuple(sorted(unknown))))
         return CheckResult(Finding.HOLDS, observation_sentence("observed:at_end.right", checks=checks), checks)
 
-    def _differences(self, office: OfficeId, shown: RegisterShown | None) -> tuple[str, ...]:
-        """Where this office's copy differs from the expectation."""
+    def _find_differences(self, office: OfficeId, unknown: set[OfficeId]) -> tuple[str, ...]:
+        """Describe each way in which this office's copy differs from the expectation.
+
+        Add to `unknown` the offices whose law does not determine an expected value.
+        """
         check = self._check
-        if shown is None:
+        if office not in self._registers:
             return (observation_sentence("at_end.no-entry", right=check.right),)
-        found: list[str] = []
-        if check.owner is not None and shown.owners != ((check.owner, 1, 1),):
-            found.append(observation_sentence("at_end.owner", owners=tuple(self._owner(*one) for one in shown.owners)))
-        if check.licensees is not None and sorted(shown.licensees) != sorted(check.licensees):
-            found.append(
-                observation_sentence("at_end.licensees", licensees=tuple(map(self._names.party, shown.licensees)))
-            )
+
+        _, snapshot = self._registers[office]
+        differences = list(self._compare_register(office, snapshot))
+        if check.asks_for_items:
+            if items := self._items.get(office):
+                differences.extend(self._compare_items(items, unknown))
+            else:
+                unknown.add(office)
+        if check.last_day is not None:
+            differences.extend(self._compare_last_day(snapshot, unknown))
+        return tuple(differences)
+
+    def _compare_register(self, office: OfficeId, snapshot: RegisterShown) -> Iterator[str]:
+        """Yield the differences in owner, licensees and status."""
+        check = self._check
+        if check.owner is not None and snapshot.owners != ((check.owner, 1, 1),):
+            owners = tuple(self._format_owner(*share) for share in snapshot.owners)
+            yield observation_sentence("at_end.owner", owners=owners)
+
+        if check.licensees is not None and sorted(snapshot.licensees) != sorted(check.licensees):
+            licensees = tuple(map(self._names.party, snapshot.licensees))
+            yield observation_sentence("at_end.licensees", licensees=licensees)
+
         if check.status is not None:
-            states = dict(shown.statuses)
-            looked_at = {office: states[office]} if office in states else states
-            if not looked_at or set(looked_at.values()) != {check.status}:
-                found.append(
-                    observation_sentence(
-                        "at_end.status", states=tuple(f"{at} {state}" for at, state in looked_at.items())
-                    )
-                )
-        return tuple(found)
+            states = dict(snapshot.statuses)
+            if office in states:
+                states = {office: states[office]}
+            if set(states.values()) != {check.status}:
+                state_texts = tuple(f"{register} {state}" for register, state in states.items())
+                yield observation_sentence("at_end.status", states=state_texts)
 
-    def _other_items(self, shown: ItemsShown, unknown: set[OfficeId]) -> Iterator[str]:
-        """Where a copy differs in what came with the edition 2027-01. Adds to `unknown` whose law does not say."""
-        check, classes = self._check, dict(shown.classes)
-        registers = {shown.office} if shown.office in classes else set(classes)
+    def _compare_items(self, items: ItemsShown, unknown: set[OfficeId]) -> Iterator[str]:
+        """Yield the differences in the items that came with the edition 2027-01 of the law."""
+        check = self._check
+        classes = dict(items.classes)
+        registers = {items.office} if items.office in classes else set(classes)
+
         if check.owner_in_law is not None:
-            # The International Bureau has no law of its own on this, and looks at all registers.
-            in_law = [row for row in shown.owners_in_law if row[0] in registers] or shown.owners_in_law
-            unknown.update((register for register, owners in in_law if not owners) if in_law else registers)
-            for register, owners in in_law:
-                if owners and owners != ((check.owner_in_law, 1, 1),):
-                    yield observation_sentence(
-                        "at_end.owner-in-law", register=register, owners=tuple(self._owner(*one) for one in owners)
-                    )
-        for register in sorted(registers) if check.classes is not None else ():
-            if set(classes[register]) != set(check.classes or ()):
-                kept = classes[register]
-                yield (
-                    observation_sentence("at_end.classes", register=register, classes=kept)
-                    if kept
-                    else observation_sentence("at_end.no-class", register=register)
-                )
+            yield from self._compare_owners_in_law(items, registers, unknown)
+        if check.classes is not None:
+            for register in sorted(registers):
+                live_classes = classes[register]
+                if set(live_classes) == set(check.classes):
+                    continue
+                if live_classes:
+                    yield observation_sentence("at_end.classes", register=register, classes=live_classes)
+                else:
+                    yield observation_sentence("at_end.no-class", register=register)
         if check.pledgees is not None:
-            pledges = [
-                (at, holder, rank)
-                for at, _, sort, holder, rank in shown.interests
-                if at in registers and sort == "pledge"
-            ]
-            holders, unranked = (
-                tuple(dict.fromkeys(holder for _, holder, _ in pledges)),
-                {at for at, _, rank in pledges if not rank},
-            )
-            if unranked and len(holders) > 1 and set(holders) == set(check.pledgees):
-                unknown.update(unranked)
-            elif holders != check.pledgees:
-                yield observation_sentence("at_end.pledgees", parties=tuple(map(self._names.party, holders)))
+            yield from self._compare_pledgees(check.pledgees, items, registers, unknown)
         if check.lost_from is not None:
-            days = {
-                at: day for at, *_, result, _, day in shown.challenges if at in registers and result.endswith("upheld")
-            }
-            unknown.update(at for at, day in days.items() if not day)
-            if not days:
-                yield observation_sentence("at_end.none-upheld")
-            elif set(days.values()) - {"", check.lost_from.isoformat()}:
-                yield observation_sentence("at_end.lost-from", days=tuple(filter(None, days.values())))
+            yield from self._compare_lost_from(check.lost_from, items, registers, unknown)
 
-    def _other_last_day(self, shown: RegisterShown, unknown: set[OfficeId]) -> Iterator[str]:
-        """How the last day in an office's own register differs. An older law shows none."""
-        registers, day = dict(shown.statuses), self._last_days.get(shown.office)
+    def _compare_owners_in_law(
+        self, items: ItemsShown, registers: set[OfficeId], unknown: set[OfficeId]
+    ) -> Iterator[str]:
+        # The International Bureau has no law of its own on this, and looks at all registers.
+        rows = [row for row in items.owners_in_law if row[0] in registers] or items.owners_in_law
+        if not rows:
+            unknown.update(registers)
+
+        for register, owners in rows:
+            if not owners:
+                unknown.add(register)
+            elif owners != ((self._check.owner_in_law, 1, 1),):
+                owner_texts = tuple(self._format_owner(*share) for share in owners)
+                yield observation_sentence("at_end.owner-in-law", register=register, owners=owner_texts)
+
+    def _compare_pledgees(
+        self, expected: tuple[str, ...], items: ItemsShown, registers: set[OfficeId], unknown: set[OfficeId]
+    ) -> Iterator[str]:
+        """Compare the pledgees in order of rank. The right pledgees in an undetermined order count as unknown."""
+        pledges = [
+            (register, holder, rank)
+            for register, _, sort, holder, rank in items.interests
+            if register in registers and sort == "pledge"
+        ]
+        pledgees = tuple(dict.fromkeys(holder for _, holder, _ in pledges))
+        unranked_registers = {register for register, _, rank in pledges if not rank}
+
+        if unranked_registers and len(pledgees) > 1 and set(pledgees) == set(expected):
+            unknown.update(unranked_registers)
+        elif pledgees != expected:
+            yield observation_sentence("at_end.pledgees", parties=tuple(map(self._names.party, pledgees)))
+
+    def _compare_lost_from(
+        self, expected: date, items: ItemsShown, registers: set[OfficeId], unknown: set[OfficeId]
+    ) -> Iterator[str]:
+        """Compare the day from which an upheld challenge takes effect. An empty day is unknown."""
+        day_by_register = {
+            register: day
+            for register, *_, result, _, day in items.challenges
+            if register in registers and result.endswith("upheld")
+        }
+        unknown.update(register for register, day in day_by_register.items() if not day)
+
+        known_days = tuple(day for day in day_by_register.values() if day)
+        if not day_by_register:
+            yield observation_sentence("at_end.none-upheld")
+        elif any(day != expected.isoformat() for day in known_days):
+            yield observation_sentence("at_end.lost-from", days=known_days)
+
+    def _compare_last_day(self, snapshot: RegisterShown, unknown: set[OfficeId]) -> Iterator[str]:
+        """Compare the last day in the office's own register. Under an older edition of the law none is reported."""
+        registers = dict(snapshot.statuses)
+        day = self._last_days.get(snapshot.office)
         if registers.keys().isdisjoint(self._check.at_offices):
-            yield observation_sentence("at_end.no-entry", right=shown.right)
-        elif shown.office in registers and day != str(self._check.last_day):
+            yield observation_sentence("at_end.no-entry", right=snapshot.right)
+        elif snapshot.office in registers and day != str(self._check.last_day):
             if day in {None, "unknown"}:
-                unknown.add(shown.office)
+                unknown.add(snapshot.office)
             else:
                 yield observation_sentence("at_end.last-day", day=day)
 
-    def _owner(self, party: str, part: int, whole: int) -> str:
-        """The owner's name as `required` has it, with the share if it is less than the whole."""
+    def _format_owner(self, party: str, numerator: int, denominator: int) -> str:
+        """Format the owner's name as the expectation's wording has it, with the share of a co-owner."""
         name = self._names.party(party)
-        return name if part == whole else f"{name} {part}/{whole}"
+        return name if numerator == denominator else f"{name} {numerator}/{denominator}"
 
     def _is_stopped(self, office: OfficeId) -> bool:
-        shown = self._ledgers.get(office)
-        return shown is None or not shown[1].up
+        record = self._ledgers.get(office)
+        return record is None or not record[1].up
 
-    def _cut_short(self, end: Micros) -> CheckResult:
+    def _report_cut_short(self, end: Micros) -> CheckResult:
         return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))

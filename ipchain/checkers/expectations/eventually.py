@@ -43,11 +43,11 @@ from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Faul
 from ipchain.trace.events import NEW_STORE, EvidenceHeld
 
 Reached = tuple[Micros | None, tuple[OfficeId, ...]]
-"""When it became true, None for never; and the offices that were last, or that still lack it."""
+"""When the condition became true (None: never), and the offices that met it last or that still do not meet it."""
 
 
 class Course(Timeline):
-    """A timeline that also has each moment at which the offices were disturbed, or a fault ended."""
+    """A timeline that also records when a fault began or an office got a new store, and when a fault ended."""
 
     __slots__ = ("disturbed_at", "healed_at", "targets")
     watches = (*Timeline.watches, StoreOpened)
@@ -57,10 +57,10 @@ class Course(Timeline):
         self.disturbed_at: list[Micros] = []
         self.healed_at: list[Micros] = []
         self.targets: dict[str | None, tuple[OfficeId, ...]] = {}
-        """By fault."""
+        """The offices that each fault targets."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what begins and ends."""
+        """Record the start or end of a fault or step, or a new store."""
         super().observe(now, event)
         if type(event) is FaultBegan:
             self.disturbed_at.append(now)
@@ -83,7 +83,7 @@ class Ledgers(BulkFold):
         self._forks: dict[frozenset[OfficeId], FirstBreak | None] = {}
 
     def read(self, records: Sequence[TimedEvent]) -> None:
-        """Offices committed or started."""
+        """Record a batch of committed blocks and office starts."""
         self._records += records
         self._forks.clear()
         for now, event in records:
@@ -91,23 +91,26 @@ class Ledgers(BulkFold):
             self.heights.observe(now, event)
 
     def fork(self, offices: Collection[OfficeId]) -> FirstBreak | None:
-        """The first two blocks of these offices that differ at one height."""
-        among = frozenset(offices)
-        if among not in self._forks:
-            same = SameLedger()
+        """Find the first two blocks of these offices that differ at one height. Return None if there is no fork."""
+        office_set = frozenset(offices)
+        if office_set not in self._forks:
+            same_ledger = SameLedger()
             for now, event in self._records:
-                if type(event) is BlockCommitted and event.office in among:
-                    same.observe(now, event)
-            self._forks[among] = same.tally.breach
-        return self._forks[among]
+                if type(event) is BlockCommitted and event.office in office_set:
+                    same_ledger.observe(now, event)
+            self._forks[office_set] = same_ledger.tally.breach
+        return self._forks[office_set]
 
 
 class EventuallyChecker:
-    """Finds the time from which the condition stays true. Without shared `folds` it feeds its own."""
+    """Finds the time from which the condition stays true.
+
+    It reads the run from shared `folds` (accumulators of events) if they are given, and otherwise feeds its own.
+    """
 
     __slots__ = (
-        "_check", "_entry", "_expectation", "_heights", "_holds_proof", "_leadership", "_ledgers", "_refused",
-        "_timeline", "_when", "handlers", "id", "watches",
+        "_check", "_entry", "_evidence_since", "_expectation", "_heights", "_leadership", "_ledgers", "_refused",
+        "_timeline", "_window", "handlers", "id", "watches",
     )  # fmt: skip
 
     def __init__(self, expectation: Expectation, folds: Folds | None = None) -> None:
@@ -115,23 +118,26 @@ class EventuallyChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._when = when_of(expectation)
-        own, what = Folds(), self._check.what
-        folds = folds or own
+        self._window = when_of(expectation)
+
+        condition = self._check.what
+        private_folds = Folds()
+        folds = folds or private_folds
         self._timeline = folds.of(Course)
-        self._ledgers = folds.of(Ledgers) if what in {"same_ledger", "entry"} else Ledgers()
+        self._ledgers = folds.of(Ledgers) if condition in {"same_ledger", "entry"} else Ledgers()
         self._heights = self._ledgers.heights
-        self._leadership = folds.of(Leadership) if what == "leader" else Leadership()
-        self._holds_proof: dict[OfficeId, Micros] = {}
+        self._leadership = folds.of(Leadership) if condition == "leader" else Leadership()
+        self._evidence_since: dict[OfficeId, Micros] = {}
         self._entry: TimedEvent | None = None
         self._refused: TimedEvent | None = None
-        wanted: dict[str, Handlers] = {
+
+        handlers_by_condition: dict[str, Handlers] = {
             "entry": {EntryExecuted: self._on_entry},
             "evidence": {EvidenceHeld: self._on_evidence},
         }
         self.handlers: Handlers = {
-            **{kind: fold.observe for fold in own for kind in fold.watches},
-            **wanted.get(what, {}),
+            **{event_type: fold.observe for fold in private_folds for event_type in fold.watches},
+            **handlers_by_condition.get(condition, {}),
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
@@ -141,7 +147,7 @@ class EventuallyChecker:
 
     def _on_evidence(self, now: Micros, event: EvidenceHeld) -> None:
         if event.against == self._check.against and self._check.offence in {"equivocation", event.offence}:
-            self._holds_proof.setdefault(event.office, now)
+            self._evidence_since.setdefault(event.office, now)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.reference == self._check.entry and self._entry is None:
@@ -151,49 +157,49 @@ class EventuallyChecker:
                 self._refused = (now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """Compare that time with the deadline."""
-        return verdict_on(self._expectation, self._result(end))
+        """Compare the time at which the condition became true with the deadline."""
+        return verdict_on(self._expectation, self._evaluate(end))
 
-    def _result(self, end: Micros) -> CheckResult:
-        missing = self._timeline.missing(self._when)
-        since = None if missing else self._since()
-        if since is None:
-            return untested(observation_sentence("never-happened", name=missing or self._check.entry))
-        if fork := self._ledgers.fork(self._check.offices):
+    def _evaluate(self, end: Micros) -> CheckResult:
+        check = self._check
+        missing = self._timeline.missing(self._window)
+        start = None if missing else self._find_start()
+        if start is None:
+            return untested(observation_sentence("never-happened", name=missing or check.entry))
+        if fork := self._ledgers.fork(check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
-        if self._check.what == "entry" and self._entry is None and self._refused is not None:
-            at, refused = self._refused
-            assert isinstance(refused, EntryExecuted)
-            observed = observation_sentence("observed:eventually.refused", reason=refused.reason, at=at)
-            return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, at, (refused.office,), (self._refused,))
-        if self._check.what == "same_ledger" and not self._heights.greatest_at(end):
+        if check.what == "entry" and self._entry is None and self._refused is not None:
+            refused_at, refusal = self._refused
+            assert isinstance(refusal, EntryExecuted)
+            observed = observation_sentence("observed:eventually.refused", reason=refusal.reason, at=refused_at)
+            return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, refused_at, (refusal.office,), (self._refused,))
+        if check.what == "same_ledger" and not self._heights.greatest_at(end):
             return untested(observation_sentence("never-committed"))
-        reached, offices = self._reached(since, end)
+
+        reached_at, offices = self._find_when_true(start, end)
         within = self._expectation.within_us
-        bound = None if within is None else since + within
-        if reached is not None and (bound is None or reached <= bound):
-            holds = CheckResult(Finding.HOLDS, self._seen(reached, since), len(self._check.offices))
-            return self._fell_behind(since, reached, end) or holds
-        if bound is not None and end < bound:
+        deadline = None if within is None else start + within
+        if reached_at is not None and (deadline is None or reached_at <= deadline):
+            success = CheckResult(Finding.HOLDS, self._describe_attainment(reached_at, start), len(check.offices))
+            return self._check_keeps_up(start, reached_at, end) or success
+        if deadline is not None and end < deadline:
             return untested(observation_sentence("too-early", end=end))
-        if bound is None and not self._timeline.completed:
-            return untested(
-                observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
-            )
-        if reached is not None:
-            observed = self._seen(reached, since)
-        elif self._check.what == "leader":
+        if deadline is None and not self._timeline.completed:
+            reason = self._timeline.ended_why or "interrupted"
+            return untested(observation_sentence("run.cut-short", why=reason, end=end))
+
+        if reached_at is not None:
+            observed = self._describe_attainment(reached_at, start)
+        elif check.what == "leader":
             observed = observation_sentence("observed:eventually.nobody-leads", end=end)
         else:
-            observed = observation_sentence(
-                "observed:eventually.never", offices=offices, what=self._check.what, end=end
-            )
-        bad_at = end if bound is None else bound
-        return CheckResult(Finding.DOES_NOT_HOLD, observed, len(self._check.offices), bad_at, offices)
+            observed = observation_sentence("observed:eventually.never", offices=offices, what=check.what, end=end)
+        failed_at = end if deadline is None else deadline
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, len(check.offices), failed_at, offices)
 
-    def _since(self) -> Micros | None:
-        """When the check begins; None when it never does."""
-        anchor = self._timeline.anchor(self._when)
+    def _find_start(self) -> Micros | None:
+        """Return when the check starts, or None if it never does."""
+        anchor = self._timeline.anchor(self._window)
         if anchor is not None:
             return anchor
         if self._check.what == "entry":
@@ -202,84 +208,100 @@ class EventuallyChecker:
             return self._timeline.last_fault_end() or 0
         return 0
 
-    def _reached(self, since: Micros, end: Micros) -> Reached:
-        """The first moment from `since` on at which it was true and stayed so."""
+    def _find_when_true(self, start: Micros, end: Micros) -> Reached:
+        """Find the first time from `start` on at which the condition was true and stayed so."""
         if self._check.what == "leader":
-            return self._leads(since, end)
+            return self._find_when_led(start, end)
         if self._check.what == "evidence":
-            return self._is_proven(since)
+            return self._find_when_proven(start)
+
         if self._check.what == "same_ledger":
-            height = max(1, *(self._heights.of_office(office, since) for office in self._check.offices))
+            height = max(1, *(self._heights.of_office(office, start) for office in self._check.offices))
         elif self._entry is not None:
-            executed = self._entry[1]
-            assert isinstance(executed, EntryExecuted)
-            height = executed.height
+            _, entry = self._entry
+            assert isinstance(entry, EntryExecuted)
+            height = entry.height
         else:
             return None, self._check.offices
-        first, offices = self._all_hold(height, since, since)
-        return (None, offices) if first is None else self._all_hold(height, since, self._lasts_until(since, first, end))
 
-    def _lasts_until(self, since: Micros, reached: Micros, end: Micros) -> Micros:
-        """The last moment before the next fault. After the deadline its end counts too: that may restart an office."""
-        deadline = max(reached, since + (self._expectation.within_us or 0))
-        later = [at for at in self._timeline.disturbed_at if at > reached]
-        later += [at for at in self._timeline.healed_at if at > deadline]
-        return min(later, default=end + 1) - 1
+        first_reached_at, offices = self._find_when_all_reach(height, start, start)
+        if first_reached_at is None:
+            return None, offices
+        calm_end = self._find_calm_end(start, first_reached_at, end)
+        return self._find_when_all_reach(height, start, calm_end)
 
-    def _fell_behind(self, since: Micros, reached: Micros, end: Micros) -> CheckResult | None:
-        """The failure of `same_ledger` if an office agreed at first, and then did not follow the others."""
-        until = self._lasts_until(since, reached, end)
-        then = until - (self._expectation.within_us or BOUND_US)
-        if self._check.what != "same_ledger" or then < reached:
+    def _find_calm_end(self, start: Micros, reached_at: Micros, end: Micros) -> Micros:
+        """Return the last moment before the next disturbance, until which the condition must last.
+
+        After the deadline, the end of a fault counts as a disturbance too, because it may restart an office.
+        """
+        deadline = max(reached_at, start + (self._expectation.within_us or 0))
+        disturbances = [time for time in self._timeline.disturbed_at if time > reached_at]
+        disturbances += [time for time in self._timeline.healed_at if time > deadline]
+        return min(disturbances, default=end + 1) - 1
+
+    def _check_keeps_up(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
+        """Return a failure of `same_ledger` if an office agreed at first but then fell behind; otherwise None."""
+        calm_end = self._find_calm_end(start, reached_at, end)
+        reference_time = calm_end - (self._expectation.within_us or BOUND_US)
+        if self._check.what != "same_ledger" or reference_time < reached_at:
             return None
-        offices, heights = self._check.offices, self._heights
-        height = max(heights.of_office(office, then) for office in offices)
-        behind = tuple(sorted(office for office in offices if heights.of_office(office, until) < height))
-        if not behind:
+
+        offices = self._check.offices
+        height = max(self._heights.of_office(office, reference_time) for office in offices)
+        lagging = tuple(sorted(office for office in offices if self._heights.of_office(office, calm_end) < height))
+        if not lagging:
             return None
         observed = observation_sentence(
-            "observed:eventually.did-not-last", took=reached - since, offices=behind, height=height
+            "observed:eventually.did-not-last", took=reached_at - start, offices=lagging, height=height
         )
-        return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), until, behind)
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), calm_end, lagging)
 
-    def _all_hold(self, height: int, since: Micros, until: Micros) -> Reached:
-        """When all offices got this height without losing it again by `until`."""
+    def _find_when_all_reach(self, height: int, start: Micros, until: Micros) -> Reached:
+        """Find when all offices reached this height without losing it again by `until`."""
         times = {office: self._heights.reached_at(office, height, until) for office in self._check.offices}
-        lacking = tuple(sorted(office for office, at in times.items() if at is None))
-        if lacking:
-            return None, lacking
-        last = max(at for at in times.values() if at is not None)
-        return max(last, since), tuple(sorted(office for office, at in times.items() if at == last))
+        lagging = tuple(sorted(office for office, time in times.items() if time is None))
+        if lagging:
+            return None, lagging
 
-    def _is_proven(self, since: Micros) -> Reached:
-        """When the required number of offices held the evidence."""
-        holders = sorted((at, office) for office, at in self._holds_proof.items() if office in self._check.offices)
-        if len(holders) < self._check.least:
-            return None, tuple(office for office in self._check.offices if office not in self._holds_proof)
-        at, last = holders[self._check.least - 1]
-        return max(at, since), (last,)
+        last_time = max(time for time in times.values() if time is not None)
+        last_offices = tuple(sorted(office for office, time in times.items() if time == last_time))
+        return max(last_time, start), last_offices
 
-    def _leads(self, since: Micros, end: Micros) -> Reached:
-        bound = since + (self._expectation.within_us or 0)
-        hit = self._timeline.targets.get(self._when.after, ()) if self._when.after_edge == "starts" else ()
+    def _find_when_proven(self, start: Micros) -> Reached:
+        """Find when the required number of offices held the evidence."""
+        check = self._check
+        holders = sorted((time, office) for office, time in self._evidence_since.items() if office in check.offices)
+        if len(holders) < check.least:
+            return None, tuple(office for office in check.offices if office not in self._evidence_since)
+        proven_at, last_office = holders[check.least - 1]
+        return max(proven_at, start), (last_office,)
+
+    def _find_when_led(self, start: Micros, end: Micros) -> Reached:
+        """Find when one of the offices became a leader that lasted, as the module's docstring defines it."""
+        deadline = start + (self._expectation.within_us or 0)
+        fault_targets: tuple[OfficeId, ...] = ()
+        if self._window.after_edge == "starts":
+            fault_targets = self._timeline.targets.get(self._window.after, ())
+
         for reign in self._leadership.reigns:
-            if reign.until is not None and reign.until <= since:
+            if reign.until is not None and reign.until <= start:
                 continue
-            leads_on = reign.until is None or reign.until > bound or reign.is_over
-            if reign.since > since:
-                stays = reign.until is None or reign.until > self._lasts_until(since, reign.since, end)
-                counts = stays or reign.is_over or (leads_on and bound > since)
+            lasts_long_enough = reign.until is None or reign.until > deadline or reign.is_over
+            if reign.since > start:
+                outlasts_calm = reign.until is None or reign.until > self._find_calm_end(start, reign.since, end)
+                qualifies = outlasts_calm or reign.is_over or (lasts_long_enough and deadline > start)
             else:
-                counts = leads_on and reign.office not in hit
-            if counts and reign.office in self._check.offices:
-                return max(reign.since, since), (reign.office,)
+                qualifies = lasts_long_enough and reign.office not in fault_targets
+            if qualifies and reign.office in self._check.offices:
+                return max(reign.since, start), (reign.office,)
         return None, ()
 
-    def _seen(self, reached: Micros, since: Micros) -> Sentence:
+    def _describe_attainment(self, reached_at: Micros, start: Micros) -> Sentence:
         within = self._expectation.within_us
         return observation_sentence(
             f"observed:eventually.{self._check.what}",
-            took=reached - since,
-            at=reached,
+            took=reached_at - start,
+            at=reached_at,
             allowed="" if within is None else observation_sentence("allowed", within=within),
         )

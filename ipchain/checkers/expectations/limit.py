@@ -20,113 +20,134 @@ from ipchain.trace import Event
 
 
 class LimitChecker:
-    """Feeds the gauge of the limit's metric and compares its figure with the bounds."""
+    """Feeds events to the metric's accumulator (`gauge`), and compares the resulting statistic with the bounds."""
 
-    __slots__ = ("_check", "_expectation", "_gauge", "_payers", "_timeline", "_when", "handlers", "id", "watches")
+    __slots__ = ("_check", "_expectation", "_gauge", "_payers", "_timeline", "_window", "handlers", "id", "watches")
 
     def __init__(self, expectation: Expectation, gauge: MetricFold, payers: Sequence[OfficeId] = ()) -> None:
-        """`payers` are the offices that each give one sample. The verdict names those beyond the bounds."""
+        """Take `payers` as the offices that each give one sample. A failed verdict names those outside the bounds."""
         assert isinstance(expectation.check, Limit)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._when = when_of(expectation)
+        self._window = when_of(expectation)
         self._timeline = Timeline()
         self._gauge = gauge
         self._payers = payers
         self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*self._gauge.watches, *Timeline.watches)))
-        self.handlers: Handlers = {
-            kind: self.observe if kind in gauge.handlers else self._timeline.observe for kind in Timeline.watches
-        } | {kind: one for kind, one in gauge.handlers.items() if kind not in Timeline.watches}
+
+        timeline_handlers: Handlers = {
+            event_type: self.observe if event_type in gauge.handlers else self._timeline.observe
+            for event_type in Timeline.watches
+        }
+        gauge_only_handlers = {
+            event_type: handler for event_type, handler in gauge.handlers.items() if event_type not in Timeline.watches
+        }
+        self.handlers: Handlers = {**timeline_handlers, **gauge_only_handlers}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Pass the event to the gauge."""
+        """Pass the event to the timeline and to the gauge, if they watch it."""
         if type(event) in Timeline.watches:
             self._timeline.observe(now, event)
         if type(event) in self._gauge.watches:
             self._gauge.observe(now, event)
 
     def verdict(self, end: Micros) -> Verdict:
-        """Compare the figure with its bounds."""
-        return verdict_on(self._expectation, self._result(end))
+        """Compare the statistic with its bounds."""
+        return verdict_on(self._expectation, self._evaluate(end))
 
-    def _result(self, end: Micros) -> CheckResult:
+    def _evaluate(self, end: Micros) -> CheckResult:
         check, timeline = self._check, self._timeline
-        missing = timeline.missing(self._when)
+        missing = timeline.missing(self._window)
         if missing:
             return untested(observation_sentence("never-happened", name=missing))
         if not timeline.completed:
             return untested(observation_sentence("run.cut-short", why=timeline.ended_why or "interrupted", end=end))
-        windows = timeline.windows(self._when, end)
+
+        windows = timeline.windows(self._window, end)
         if not windows:
             return untested(observation_sentence("limit.no-window"))
-        value, samples = self._figure(windows, end)
+        value, samples = self._measure(windows, end)
         if value is None and samples:
             return untested(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
         if value is None:
             return untested(observation_sentence(f"limit.{ANY_METRIC[check.metric].without_sample}"))
+
         low, high = check.low, check.high
-        if check.of_before:
-            before = self._before(end)
-            if before is None:
-                return untested(
-                    observation_sentence("limit.no-before", name=self._when.during or self._when.after or "")
-                )
-            low = None if low is None else low * before
-            high = None if high is None else high * before
+        if check.of_before:  # the bounds are multiples of the value before the window
+            baseline = self._measure_baseline(end)
+            if baseline is None:
+                name = self._window.during or self._window.after or ""
+                return untested(observation_sentence("limit.no-before", name=name))
+            low = None if low is None else low * baseline
+            high = None if high is None else high * baseline
+
         observed = observation_sentence(
-            "observed:limit", value=self._worded(value), bound=self._bound(low, high), samples=samples
+            "observed:limit", value=self._with_unit(value), bound=self._describe_bounds(low, high), samples=samples
         )
-        fits = partial(
+        is_allowed = partial(
             is_within, low=low, high=high, low_included=check.low_included, high_included=check.high_included
         )
-        if fits(value):
+        if is_allowed(value):
             return CheckResult(Finding.HOLDS, observed, samples)
-        offices: tuple[OfficeId, ...] = () if check.at_office is None else (check.at_office,)
-        if not offices and check.stat in {"max", "min"}:
-            paid = ((one, self._gauge.figure("max", windows, end=end, office=one)[0]) for one in self._payers)
-            offices = tuple(one for one, amount in paid if amount is not None and not fits(amount))
-        return CheckResult(Finding.DOES_NOT_HOLD, observed, samples, None, offices)
 
-    def _figure(self, windows: Sequence[Window], end: Micros) -> tuple[Fraction | None, int]:
+        failing_offices = []
+        if check.at_office is not None:
+            failing_offices.append(check.at_office)
+        elif check.stat in {"max", "min"}:
+            for payer in self._payers:
+                amount, _ = self._gauge.figure("max", windows, end=end, office=payer)
+                if amount is not None and not is_allowed(amount):
+                    failing_offices.append(payer)
+        return CheckResult(Finding.DOES_NOT_HOLD, observed, samples, None, tuple(failing_offices))
+
+    def _measure(self, windows: Sequence[Window], end: Micros) -> tuple[Fraction | None, int]:
+        """Return the statistic over these windows (None if there are too few samples), and the number of samples."""
         check = self._check
         return self._gauge.figure(
-            check.stat, windows, end=end, verb=check.of, office=check.at_office, whole=self._when.outside_faults
+            check.stat, windows, end=end, verb=check.of, office=check.at_office, whole=self._window.outside_faults
         )
 
-    def _before(self, end: Micros) -> Fraction | None:
-        """The same figure over the run up to the moment at which the window begins."""
-        name = self._when.during
-        began = self._timeline.anchor(self._when) if name is None else self._timeline.began(name)
-        if not began:
+    def _measure_baseline(self, end: Micros) -> Fraction | None:
+        """Measure the same statistic from the start of the run until the window begins. Return None if impossible."""
+        during = self._window.during
+        window_start = self._timeline.anchor(self._window) if during is None else self._timeline.began(during)
+        if not window_start:
             return None
-        windows = [(first, min(last, began)) for first, last in self._outside_faults(end) if first < began]
-        return self._figure(windows, end)[0]
 
-    def _outside_faults(self, end: Micros) -> tuple[Window, ...]:
-        return self._timeline.windows(When(outside_faults=self._when.outside_faults), end)
+        windows = [
+            (first, min(last, window_start)) for first, last in self._list_baseline_windows(end) if first < window_start
+        ]
+        value, _ = self._measure(windows, end)
+        return value
 
-    def _bound(self, low: Fraction | None, high: Fraction | None) -> str:
+    def _list_baseline_windows(self, end: Micros) -> tuple[Window, ...]:
+        """List the whole run as one window or, under `outside_faults`, its periods without a fault."""
+        return self._timeline.windows(When(outside_faults=self._window.outside_faults), end)
+
+    def _describe_bounds(self, low: Fraction | None, high: Fraction | None) -> str:
         check = self._check
         if low is not None and high is not None:
             return observation_sentence(
-                f"bound:{'exactly' if low == high else 'between'}", low=self._worded(low), high=self._worded(high)
+                f"bound:{'exactly' if low == high else 'between'}", low=self._with_unit(low), high=self._with_unit(high)
             )
         if low is not None:
             return observation_sentence(
-                "bound:at_least" if check.low_included else "bound:above", low=self._worded(low)
+                "bound:at_least" if check.low_included else "bound:above", low=self._with_unit(low)
             )
         assert high is not None, check
-        return observation_sentence("bound:at_most" if check.high_included else "bound:below", high=self._worded(high))
+        return observation_sentence(
+            "bound:at_most" if check.high_included else "bound:below", high=self._with_unit(high)
+        )
 
-    def _worded(self, value: Fraction) -> Amount:
+    def _with_unit(self, value: Fraction) -> Amount:
         return Amount(value, ANY_METRIC[self._check.metric].unit)
 
 
 def is_within(
     value: Fraction, low: Fraction | None, high: Fraction | None, *, low_included: bool, high_included: bool
 ) -> bool:
-    """True when the value lies between the bounds; a bound that is None does not bind. Exact."""
-    if low is not None and (value < low or (value == low and not low_included)):
-        return False
-    return not (high is not None and (value > high or (value == high and not high_included)))
+    """Return whether the value lies between the bounds, compared exactly. None means unbounded."""
+    is_too_low = low is not None and (value < low or (value == low and not low_included))
+    is_too_high = high is not None and (value > high or (value == high and not high_included))
+    return not is_too_low and not is_too_high

@@ -1,9 +1,9 @@
-"""`power`: who can decide and who can block, by the constitution in force when the run is over.
+"""`power`: checks who can decide and who can block, under the constitution in force at the end of the run.
 
-The constitution is the scenario's, amended by the motions that took effect. Every copy of the ledger shows the same
-decisions in the same order, so the first that shows one is enough. Suspended offices keep their votes.
+The constitution is the scenario's, amended by the motions that took effect. Every copy of the ledger has the same
+decisions in the same order, so the first report of each is enough. Suspended offices keep their votes.
 
-Not here: the indices (`ipchain.governance.power`), and whether a motion was adopted rightly (`decision`).
+`ipchain.governance.power` computes the power indices, and `decision` checks the result of a motion.
 """
 
 from collections.abc import Iterator, Mapping
@@ -35,7 +35,7 @@ from ipchain.trace import DecisionEnacted, Event, Refounded, RunEnded
 class PowerChecker:
     """Tracks the constitution in force, and computes voting power at the end."""
 
-    __slots__ = ("_check", "_constitution", "_enacted", "_ended", "_expectation", "_model", "_motions", "id")
+    __slots__ = ("_check", "_constitution", "_enacted", "_end_reason", "_expectation", "_model", "_motions", "id")
     watches: Final[tuple[type[Event], ...]] = (DecisionEnacted, Refounded, RunEnded)
 
     def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
@@ -49,12 +49,12 @@ class PowerChecker:
         }
         self._model = MODELS[scenario.consensus.model]
         self._enacted: dict[str, TimedEvent] = {}
-        self._ended = ""
+        self._end_reason = ""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Apply enacted decisions and refoundings."""
         if type(event) is RunEnded:
-            self._ended = event.why
+            self._end_reason = event.why
         elif type(event) is Refounded and event.step not in self._enacted:
             self._enacted[event.step] = (now, event)
             self._constitution = refounded(self._constitution, event.members)
@@ -65,64 +65,76 @@ class PowerChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Compare the final voting power with the expectation."""
-        return verdict_on(self._expectation, self._result(end))
+        return verdict_on(self._expectation, self._evaluate(end))
 
-    def _result(self, end: Micros) -> CheckResult:
-        if self._ended != "completed":
-            return untested(observation_sentence("run.cut-short", why=self._ended or "interrupted", end=end))
+    def _evaluate(self, end: Micros) -> CheckResult:
+        if self._end_reason != "completed":
+            return untested(observation_sentence("run.cut-short", why=self._end_reason or "interrupted", end=end))
         try:
-            found = (*(self._judged(kinds, kind) for kinds, kind in self._rules()), *self._liars())
+            results = [self._evaluate_rule(kinds, kind) for kinds, kind in self._list_rules()]
+            results.extend(self._evaluate_byzantine_tolerance())
         except GameTooLarge:
             return untested(observation_sentence("power.too-large"))
-        evidence = tuple(self._enacted.values())[-3:]
-        wrong = tuple(told for told, is_met in found if not is_met)
-        observed = observation_sentence("observed:power", facts=wrong or tuple(told for told, _ in found))
-        finding = Finding.DOES_NOT_HOLD if wrong else Finding.HOLDS
-        return CheckResult(finding, observed, len(found), end if wrong else None, (), evidence)
 
-    def _rules(self) -> Iterator[tuple[tuple[DecisionKind, ...], DecisionKind]]:
-        """For each rule in force, the kinds of decision that it is for (empty: all), and one of them."""
-        if (kind := self._check.decision) is not None:
+        evidence = tuple(self._enacted.values())[-3:]
+        if failures := tuple(description for description, is_met in results if not is_met):
+            observed = observation_sentence("observed:power", facts=failures)
+            return CheckResult(Finding.DOES_NOT_HOLD, observed, len(results), end, (), evidence)
+        observed = observation_sentence("observed:power", facts=tuple(description for description, _ in results))
+        return CheckResult(Finding.HOLDS, observed, len(results), None, (), evidence)
+
+    def _list_rules(self) -> Iterator[tuple[tuple[DecisionKind, ...], DecisionKind]]:
+        """Yield, for each voting rule to check, the kinds of decision that it governs (empty: all) and one of them."""
+        kind = self._check.decision
+        if kind is not None:
             yield (kind,), kind
             return
         groups = kinds_by_rule(self._constitution)
         for kinds in groups:
             yield kinds if len(groups) > 1 else (), kinds[0]
 
-    def _judged(self, kinds: tuple[DecisionKind, ...], kind: DecisionKind) -> tuple[str, bool]:
-        """What is true of one rule, and whether that meets the check."""
-        check, facts = self._check, power_facts(self._constitution, kind)
-        told, is_met = _describe(facts), _meets(facts, check)
+    def _evaluate_rule(self, kinds: tuple[DecisionKind, ...], kind: DecisionKind) -> tuple[str, bool]:
+        """Describe the voting power under one rule, and say whether it meets the expectation."""
+        check = self._check
+        facts = power_facts(self._constitution, kind)
+        description = _describe_power(facts)
+        is_met = _meets_conditions(facts, check)
+
         if check.min_share is not None:
-            told = observation_sentence("power.least", facts=told, share=Amount(facts.least_share, "share"))
+            least_share = Amount(facts.least_share, "share")
+            description = observation_sentence("power.least", facts=description, share=least_share)
         if check.min_behind is not None:
-            behind = share_behind(self._constitution, kind, dict(check.filings))
-            told = observation_sentence("power.behind", facts=told, share=Amount(behind, "share"))
-            is_met &= behind >= check.min_behind
-        return observation_sentence("power.for", kinds=kinds, facts=told) if kinds else told, is_met
+            backing_share = share_behind(self._constitution, kind, dict(check.filings))
+            description = observation_sentence("power.behind", facts=description, share=Amount(backing_share, "share"))
+            is_met &= backing_share >= check.min_behind
+        if kinds:
+            description = observation_sentence("power.for", kinds=kinds, facts=description)
+        return description, is_met
 
-    def _liars(self) -> Iterator[tuple[str, bool]]:
-        if self._check.min_liars is not None:
-            members = len(self._constitution.validators)
-            liars = self._model.liars(members)
-            yield (
-                observation_sentence("power.liars", model=self._model.name, members=members, liars=liars),
-                liars >= self._check.min_liars,
-            )
-
-
-def _meets(facts: PowerFacts, check: Power) -> bool:
-    """True if the facts meet every condition that the check states."""
-    return (
-        (check.veto_players is None or set(check.veto_players) == set(facts.veto_players))
-        and (check.max_share is None or facts.largest_share <= check.max_share)
-        and (check.min_share is None or facts.least_share >= check.min_share)
-        and (check.min_to_block is None or facts.fewest_to_block >= check.min_to_block)
-        and (check.min_to_decide is None or facts.fewest_to_decide >= check.min_to_decide)
-    )
+    def _evaluate_byzantine_tolerance(self) -> Iterator[tuple[str, bool]]:
+        """Yield how many Byzantine validators the protocol tolerates, if the expectation sets a minimum."""
+        if self._check.min_liars is None:
+            return
+        members = len(self._constitution.validators)
+        tolerated = self._model.liars(members)
+        description = observation_sentence("power.liars", model=self._model.name, members=members, liars=tolerated)
+        yield description, tolerated >= self._check.min_liars
 
 
-def _describe(facts: PowerFacts) -> str:
+def _meets_conditions(facts: PowerFacts, check: Power) -> bool:
+    """Return whether the facts meet every condition that the check states."""
+    if check.veto_players is not None and set(check.veto_players) != set(facts.veto_players):
+        return False
+    if check.max_share is not None and facts.largest_share > check.max_share:
+        return False
+    if check.min_share is not None and facts.least_share < check.min_share:
+        return False
+    if check.min_to_block is not None and facts.fewest_to_block < check.min_to_block:
+        return False
+    return check.min_to_decide is None or facts.fewest_to_decide >= check.min_to_decide
+
+
+def _describe_power(facts: PowerFacts) -> str:
     return observation_sentence(
         "power.facts",
         who=facts.veto_players,
