@@ -1,6 +1,6 @@
 """Recounts all motions and ballots from the ledger entries, and compares every office with the result.
 
-`Recount` reads the governance entries in ledger order and derives the events that every office must show: motions
+`Recount` reads the governance entries in ledger order and derives the events that every office must report: motions
 opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and `governance.amendment`
 with the ledger. It computes eligibility, counts, results and heights independently, because a checker that used the
 code under test would find nothing.
@@ -65,52 +65,68 @@ MISSED: Final = "missed"
 UNDECIDED: Final = "undecided"
 
 
-def result(electorate: Electorate, cast: Cast) -> str:
-    """`adopted`, `rejected` or `lapsed`, assuming that no more ballots arrive."""
-    if any(cast.get(office) == "no" for office in electorate.rule.veto):
+def result(electorate: Electorate, ballots: Cast) -> str:
+    """Return `adopted`, `rejected` or `lapsed`, assuming that no more ballots arrive."""
+    rule = electorate.rule
+    if any(ballots.get(office) == "no" for office in rule.veto):
         return "rejected"
-    if electorate.rule.present and len(cast) < electorate.rule.present * len(electorate.entitled):
+    if rule.present and len(ballots) < rule.present * len(electorate.entitled):
         return "lapsed"
-    stands = [stand(electorate, chamber, cast) for chamber in electorate.chambers]
-    if MISSED in stands:
+
+    chamber_results = [stand(electorate, chamber, ballots) for chamber in electorate.chambers]
+    if MISSED in chamber_results:
         return "rejected"
-    return "adopted" if all(one == MET for one in stands) else "lapsed"
+    if UNDECIDED in chamber_results:
+        return "lapsed"
+    return "adopted"
 
 
-def settled(electorate: Electorate, cast: Cast) -> str:
-    """The result that no further ballot can change; empty while one can."""
-    rest = [office for office in electorate.entitled if office not in cast]
-    ends = {result(electorate, {**cast, **dict.fromkeys(rest, choice)}) for choice in ("yes", "no")}
-    ends.add(result(electorate, cast))
-    return ends.pop() if len(ends) == 1 else ""
+def settled(electorate: Electorate, ballots: Cast) -> str:
+    """Return the result if no further ballot can change it, and otherwise an empty string."""
+    yet_to_vote = [office for office in electorate.entitled if office not in ballots]
+    possible_results = {
+        result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "yes")}),
+        result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "no")}),
+        result(electorate, ballots),
+    }
+    return possible_results.pop() if len(possible_results) == 1 else ""
 
 
-def stand(electorate: Electorate, chamber: Chamber, cast: Cast) -> str:
-    """Whether one chamber has met or missed its quota."""
-    votes = {choice: _votes(chamber, cast, choice) for choice in ("yes", "no", "")}
-    of_all = electorate.rule.quota_of == "all"
-    base = sum(weight for _, weight in chamber.weights) if of_all else votes["yes"] + votes["no"]
-    if _is_enough(electorate, chamber, votes["yes"], base):
+def stand(electorate: Electorate, chamber: Chamber, ballots: Cast) -> str:
+    """Return whether one chamber has `MET` or `MISSED` its quota, or is `UNDECIDED`."""
+    yes_votes = _sum_weights(chamber, ballots, "yes")
+    is_quota_of_all = electorate.rule.quota_of == "all"
+    if is_quota_of_all:
+        base = sum(weight for _, weight in chamber.weights)
+    else:
+        base = yes_votes + _sum_weights(chamber, ballots, "no")
+    if _reaches_quota(electorate, chamber, yes_votes, base):
         return MET
-    hopeless = not _is_enough(electorate, chamber, votes["yes"] + votes[""], base) if of_all else base > 0
-    return MISSED if hopeless else UNDECIDED
+
+    if not is_quota_of_all:
+        return MISSED if base > 0 else UNDECIDED
+    possible_yes_votes = yes_votes + _sum_weights(chamber, ballots, "")
+    return UNDECIDED if _reaches_quota(electorate, chamber, possible_yes_votes, base) else MISSED
 
 
-def _votes(chamber: Chamber, cast: Cast, choice: str) -> int:
-    """The votes cast for a choice. The empty choice gives the votes not cast."""
-    return sum(weight for office, weight in chamber.weights if cast.get(office, "") == choice)
+def _sum_weights(chamber: Chamber, ballots: Cast, choice: str) -> int:
+    """Sum the weighted votes cast for a choice. The empty choice gives the votes not cast."""
+    return sum(weight for office, weight in chamber.weights if ballots.get(office, "") == choice)
 
 
-def _is_enough(electorate: Electorate, chamber: Chamber, yes: int, base: int) -> bool:
-    """True if this many of `base` votes reach the quota. At least one yes is needed."""
-    own = chamber.quota is not None
-    quota = chamber.quota if chamber.quota is not None else electorate.rule.quota
-    strictly = chamber.more_than if own else electorate.rule.more_than
-    return yes > 0 and (yes > quota * base if strictly else yes >= quota * base)
+def _reaches_quota(electorate: Electorate, chamber: Chamber, yes_votes: int, base: int) -> bool:
+    """Return whether `yes_votes` out of `base` reach the chamber's quota, or else the rule's. Zero never does."""
+    if chamber.quota is not None:
+        quota, must_exceed = chamber.quota, chamber.more_than
+    else:
+        quota, must_exceed = electorate.rule.quota, electorate.rule.more_than
+    if yes_votes <= 0:
+        return False
+    return yes_votes > quota * base if must_exceed else yes_votes >= quota * base
 
 
 Fact = tuple[object, ...]
-"""The name of an event's type and its fields without the office that shows it."""
+"""An event as the name of its type followed by its fields, without the office that reports it."""
 
 NEXT_BLOCK: Final = 1
 """A decision of block h governs from block h + 1 on. Source: docs/governance.md, what a decision does."""
@@ -120,7 +136,7 @@ ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULT
 
 
 class Open(Struct):
-    """A motion that is open for voting."""
+    """A motion that was opened for voting. `cast` has the ballots so far, and `result` is empty until it is decided."""
 
     content: Content
     electorate: Electorate
@@ -130,7 +146,7 @@ class Open(Struct):
 
 
 class Recount:
-    """The consortium's decisions, from the entries of a ledger in their order."""
+    """Derives the consortium's decisions from the entries of a ledger, in their order."""
 
     __slots__ = ("_adopted", "_constitution", "_motions", "_undecided", "facts", "suspended")
 
@@ -142,12 +158,12 @@ class Recount:
         self.suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
         }
-        """From and until which height an office may not write. Observers are among them."""
+        """The ranges of heights in which an office may not write; None is an open end. Observers are included."""
         self.facts: list[tuple[Height, Fact]] = []
         """The events that the blocks so far imply, each with the height of its block."""
 
     def suspended_since(self, office: OfficeId, height: Height) -> Height | None:
-        """From which height on the office may not write, if it may not at this one."""
+        """Return the height at which the office's suspension began, or None if it may write at this height."""
         for since, until in self.suspended.get(office, ()):
             if since <= height and (until is None or height < until):
                 return since
@@ -158,59 +174,65 @@ class Recount:
         if event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
             return None
         if event.verb == "take":  # `follows-by-its-test` judges whether this ledger should have followed
-            if isinstance(decision := notice_in(transaction_of(event.body).payload), Decision):
-                self._adopted.append((decision.motion, decision.content))
+            notice = notice_in(transaction_of(event.body).payload)
+            if isinstance(notice, Decision):
+                self._adopted.append((notice.motion, notice.content))
             return None
         if event.verb == REFOUND and event.outcome == "final":  # `refounded-by-clause` judges whether it was allowed
-            self._refound(decode(transaction_of(event.body).payload, Refounding).members, event.height + NEXT_BLOCK)
-        act = _act_of(event.body)
-        taken = event.outcome in TAKES_EFFECT
+            refounding = decode(transaction_of(event.body).payload, Refounding)
+            self._refound(refounding.members, event.height + NEXT_BLOCK)
+
+        act = _try_decode_act(event.body)
+        was_accepted = event.outcome in TAKES_EFFECT
         if isinstance(act, Motion):
-            fault = self._motion_error(act, event.signer)
-            if taken and fault is None:
-                self._open(act, event, at)
-            return fault if taken else None
+            if not was_accepted:
+                return None
+            error = self._check_motion(act, event.signer)
+            if error is None:
+                self._open_motion(act, event, at)
+            return error
+
         if isinstance(act, Ballot):
-            fault = self._ballot_error(act, event.signer, at)
-            if fault is None:
-                self._cast(act, event, at)
-            return (
-                fault
-                if taken
-                else observation_sentence("ballot.refused", reason=event.reason)
-                if fault is None
-                else None
-            )
-        if act is not None and taken:
-            self._end(act.motion, event.height, at)
+            error = self._check_ballot(act, event.signer, at)
+            if error is not None:
+                return error if was_accepted else None
+            self._record_ballot(act, event, at)
+            return None if was_accepted else observation_sentence("ballot.refused", reason=event.reason)
+
+        if act is not None and was_accepted:
+            self._close_if_expired(act.motion, event.height, at)
         return None
 
     def end_block(self, height: Height, at: Micros) -> None:
         """End the block: close expired votes and enact adopted motions."""
         for name in list(self._undecided):
-            self._end(name, height, at)
+            self._close_if_expired(name, height, at)
         for name, content in self._adopted:
             self._enact(name, content, height)
         self._adopted.clear()
 
     # ---- entries ---------------------------------------------------------------------------------
 
-    def _motion_error(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
+    def _check_motion(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
+        """Return why the motion must be refused, or None if it may be opened."""
         if proposer not in self._constitution.members:
             return observation_sentence("ballot.no-member")
         return observation_sentence("ballot.name-used") if motion.name in self._motions else None
 
-    def _open(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
+    def _open_motion(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
         electorate = electorate_of(self._constitution, motion.kind, at)
         closes_at = at + (motion.open_for_us or electorate.rule.period_us)
         self._motions[motion.name] = Open(motion.content, electorate, closes_at)
         self._undecided[motion.name] = None
-        votes = tuple(
-            (office, sum(dict(chamber.weights).get(office, 0) for chamber in electorate.chambers))
-            for office in electorate.entitled
-        )
-        kind, concerns = _kind_and_concern(motion.content)
-        self._follows(
+
+        weights = [dict(chamber.weights) for chamber in electorate.chambers]
+        votes = []
+        for office in electorate.entitled:
+            total_weight = sum(chamber_weights.get(office, 0) for chamber_weights in weights)
+            votes.append((office, total_weight))
+
+        kind, concerns = _get_kind_and_subject(motion.content)
+        self._expect_event(
             event.height,
             "MotionOpened",
             event.height,
@@ -220,10 +242,11 @@ class Recount:
             concerns,
             at,
             closes_at,
-            votes,
+            tuple(votes),
         )
 
-    def _ballot_error(self, ballot: Ballot, voter: OfficeId, at: Micros) -> Sentence | None:
+    def _check_ballot(self, ballot: Ballot, voter: OfficeId, at: Micros) -> Sentence | None:
+        """Return why the ballot must be refused, or None if it counts."""
         motion = self._motions.get(ballot.motion)
         if motion is None:
             return observation_sentence("ballot.no-motion")
@@ -237,25 +260,27 @@ class Recount:
             return observation_sentence("ballot.late", closes_at=motion.closes_at, cast_at=at)
         return observation_sentence("ballot.second") if voter in motion.cast else None
 
-    def _cast(self, ballot: Ballot, event: EntryExecuted, at: Micros) -> None:
+    def _record_ballot(self, ballot: Ballot, event: EntryExecuted, at: Micros) -> None:
         motion = self._motions[ballot.motion]
         motion.cast[event.signer] = ballot.choice
-        self._follows(event.height, "BallotTaken", event.height, ballot.motion, event.signer, ballot.choice)
-        if not motion.result and (certain := settled(motion.electorate, motion.cast)):
-            self._decide(ballot.motion, certain, event.height, at, "ballots")
+        self._expect_event(event.height, "BallotTaken", event.height, ballot.motion, event.signer, ballot.choice)
+        if motion.result:
+            return
+        if certain_result := settled(motion.electorate, motion.cast):
+            self._decide(ballot.motion, certain_result, event.height, at, "ballots")
 
     # ---- results ---------------------------------------------------------------------------------
 
-    def _end(self, name: str, height: Height, at: Micros) -> None:
+    def _close_if_expired(self, name: str, height: Height, at: Micros) -> None:
         motion = self._motions.get(name)
         if motion is not None and not motion.result and at >= motion.closes_at:
             self._decide(name, result(motion.electorate, motion.cast), height, motion.closes_at, "time")
 
-    def _decide(self, name: str, outcome: str, height: Height, decided_at: Micros, ended: str) -> None:
+    def _decide(self, name: str, outcome: str, height: Height, decided_at: Micros, ended_by: str) -> None:
         motion = self._motions[name]
         motion.result = outcome
         del self._undecided[name]
-        self._follows(
+        self._expect_event(
             height,
             "MotionDecided",
             height,
@@ -263,31 +288,34 @@ class Recount:
             outcome,
             decided_at,
             decided_at < motion.closes_at,
-            ended,
+            ended_by,
             height + NEXT_BLOCK,
         )
         if outcome == "adopted":
             self._adopted.append((name, motion.content))
 
     def _enact(self, name: str, content: Content, height: Height) -> None:
-        since, obstacle, before = height + NEXT_BLOCK, "", self._constitution
+        since = height + NEXT_BLOCK
+        old_constitution = self._constitution
+        obstacle = ""
         try:
             self._constitution = amended(self._constitution, content)
         except GovernanceError:
             obstacle = "amendment-impossible"
+
         match content:
             case SuspendOffice(office):
                 self._suspend(office, since)
             case ExpelOffice(office) if office not in self._constitution.members:
                 self._suspend(office, since)
-            case AdmitOffice(office) if office in before.observers:
+            case AdmitOffice(office) if office in old_constitution.observers:
                 self._readmit(office, since)
             case ReadmitOffice(office) if office in self._constitution.members:
                 self._readmit(office, since)
             case _:
                 pass
-        kind, concerns = _kind_and_concern(content)
-        self._follows(height, "DecisionEnacted", since, name, kind, concerns, obstacle)
+        kind, concerns = _get_kind_and_subject(content)
+        self._expect_event(height, "DecisionEnacted", since, name, kind, concerns, obstacle)
 
     def _refound(self, members: tuple[OfficeId, ...], since: Height) -> None:
         for office in set(self._constitution.observers).intersection(members):
@@ -297,20 +325,20 @@ class Recount:
             self._suspend(office, since)
 
     def _suspend(self, office: OfficeId, since: Height) -> None:
-        spells = self.suspended.setdefault(office, [])
-        if not spells or spells[-1][1] is not None:
-            spells.append((since, None))
+        suspensions = self.suspended.setdefault(office, [])
+        if not suspensions or suspensions[-1][1] is not None:
+            suspensions.append((since, None))
 
     def _readmit(self, office: OfficeId, since: Height) -> None:
-        spells = self.suspended.get(office)
-        if spells and spells[-1][1] is None:
-            spells[-1] = (spells[-1][0], since)
+        suspensions = self.suspended.get(office)
+        if suspensions and suspensions[-1][1] is None:
+            suspensions[-1] = (suspensions[-1][0], since)
 
-    def _follows(self, block: Height, *fact: object) -> None:
+    def _expect_event(self, block: Height, *fact: object) -> None:
         self.facts.append((block, fact))
 
 
-def _act_of(body: bytes) -> Act | None:
+def _try_decode_act(body: bytes) -> Act | None:
     try:
         transaction = transaction_of(body)
         return decode_act(transaction.kind, transaction.payload)
@@ -318,8 +346,8 @@ def _act_of(body: bytes) -> Act | None:
         return None
 
 
-def _kind_and_concern(content: Content) -> tuple[str, object]:
-    """The kind of decision and its subject, which is the first field of every motion."""
+def _get_kind_and_subject(content: Content) -> tuple[str, object]:
+    """Return the kind of decision and its subject, which is the first field of every motion."""
     return KIND_OF[type(content)], getattr(content, content.__struct_fields__[0])
 
 
@@ -334,8 +362,8 @@ class DecisionsFollowFromBallots:
     """
 
     __slots__ = (
-        "_entered", "_height", "_held", "_is_open", "_recount", "_seen", "_time", "_unseen", "handlers", "tally",
-        "watches",
+        "_first_unreported_block", "_height", "_is_block_open", "_last_position", "_ledger_time", "_office_heights",
+        "_recount", "_reported_counts", "handlers", "tally", "watches",
     )  # fmt: skip
     name: Final = "decisions-follow-from-ballots"
 
@@ -343,21 +371,21 @@ class DecisionsFollowFromBallots:
         self.tally = CheckCount()
         self._recount = Recount(constitution)
         self._height: Height = 0
-        """The greatest height that any office has shown; `_time` is its ledger time."""
-        self._time: Micros = 0
-        self._is_open = False
-        """True while entries of that block may still come from the first office that shows it."""
-        self._entered = -1
-        self._held: dict[OfficeId, Height] = {}
-        self._seen: dict[OfficeId, int] = {}
-        """How many of the facts each office has shown, or passed over while it was down."""
-        self._unseen: Height | None = None
-        """A block that no office has shown, so its consequences are unknown."""
+        """The greatest height that any office has reported; `_ledger_time` is the time of that block."""
+        self._ledger_time: Micros = 0
+        self._is_block_open = False
+        """True while entries of that block may still come from the first office that reports it."""
+        self._last_position = -1
+        self._office_heights: dict[OfficeId, Height] = {}
+        self._reported_counts: dict[OfficeId, int] = {}
+        """How many of the expected events each office has reported, or skipped while it was down."""
+        self._first_unreported_block: Height | None = None
+        """A block that no office has reported, so its consequences are unknown."""
         self.handlers: Handlers = {
             BlockCommitted: self._on_block,
             EntryExecuted: self._on_entry,
             OfficeStarted: self._on_start,
-            **dict.fromkeys((MotionOpened, BallotTaken, MotionDecided, DecisionEnacted), self._shows),
+            **dict.fromkeys((MotionOpened, BallotTaken, MotionDecided, DecisionEnacted), self._check_reported_event),
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
@@ -366,13 +394,13 @@ class DecisionsFollowFromBallots:
         self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
-        """Check that each office also showed the events of its last block."""
+        """Check that each office also reported the events of its last block."""
         self._end_block_by(self._height)
-        for office, height in sorted(self._held.items()):
-            self._has_shown_all(end, office, height)
-        if self._unseen is not None:
+        for office, height in sorted(self._office_heights.items()):
+            self._check_none_missing(end, office, height)
+        if self._first_unreported_block is not None:
             self.tally.checks = 0
-            self.tally.untested = observation_sentence("decisions.unseen", height=self._unseen)
+            self.tally.untested = observation_sentence("decisions.unseen", height=self._first_unreported_block)
         else:
             self.tally.untested = observation_sentence("decisions.none")
 
@@ -380,35 +408,37 @@ class DecisionsFollowFromBallots:
         office, height = event.office, event.height
         if height > self._height:
             self._end_block_by(height - 1)
-            self._see_height(height - 1)
-            self._height, self._time, self._is_open = height, event.ledger_time, True
-        self._has_shown_all(now, office, height - 1)
-        self._held[office] = height
+            self._note_height(height - 1)
+            self._height = height
+            self._ledger_time = event.ledger_time
+            self._is_block_open = True
+        self._check_none_missing(now, office, height - 1)
+        self._office_heights[office] = height
 
     def _on_start(self, _now: Micros, event: OfficeStarted) -> None:
         self._end_block_by(event.height)
-        self._see_height(event.height)
-        self._held[event.office] = event.height
-        self._seen[event.office] = self._facts_by(event.height)
+        self._note_height(event.height)
+        self._office_heights[event.office] = event.height
+        self._reported_counts[event.office] = self._count_expected_events(event.height)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.verb in VERBS or event.verb == REFOUND:
             self._on_governance_entry(now, event)
         elif event.verb == "take" and event.outcome == "final" and not event.right:
             self._on_governance_entry(now, event)
-            self._writes(now, event)
+            self._check_may_write(now, event)
         elif self._recount.suspended and event.verb not in KEY_VERBS and event.outcome in TAKES_EFFECT:
-            self._writes(now, event)
+            self._check_may_write(now, event)
 
     def _on_governance_entry(self, now: Micros, event: EntryExecuted) -> None:
         """Recount a governance entry when the first office executes it."""
         position = event.height << POSITION_SHIFT | event.index
-        if position <= self._entered:
+        if position <= self._last_position:
             return
-        self._entered = position
+        self._last_position = position
         self.tally.checks += 1
-        fault = self._recount.enter(event, self._time)
-        if fault is not None:
+        error = self._recount.enter(event, self._ledger_time)
+        if error is not None:
             self.tally.break_(
                 now,
                 "decisions.entry",
@@ -418,10 +448,10 @@ class DecisionsFollowFromBallots:
                 office=event.office,
                 signer=event.signer,
                 motion=event.right,
-                fault=fault,
+                fault=error,
             )
 
-    def _writes(self, now: Micros, event: EntryExecuted) -> None:
+    def _check_may_write(self, now: Micros, event: EntryExecuted) -> None:
         self.tally.checks += 1
         since = self._recount.suspended_since(event.signer, event.height)
         if since is not None:
@@ -437,27 +467,32 @@ class DecisionsFollowFromBallots:
                 since=since,
             )
 
-    def _shows(self, now: Micros, event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted) -> None:
+    def _check_reported_event(
+        self, now: Micros, event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted
+    ) -> None:
         """Check that this event is the next one that the recount expects from the office."""
         office = event.office
-        block = self._held.get(office, 0)
+        block = self._office_heights.get(office, 0)
         self._end_block_by(block)
         self.tally.checks += 1
-        seen = self._seen.get(office, 0)
-        self._seen[office] = seen + 1
-        shown: Fact = (type(event).__name__, *astuple(event)[1:])
-        facts = self._recount.facts
-        if seen < len(facts) and facts[seen] == (block, shown):
-            return
-        expected = facts[seen] if seen < len(facts) else None
-        key, facts_told = _difference(event, block, expected)
-        self.tally.break_(now, key, (office,), ((now, event),), at=now, office=office, **facts_told)
 
-    def _has_shown_all(self, now: Micros, office: OfficeId, height: Height) -> None:
-        """Check that the office showed all expected events up to this block."""
-        seen, facts = self._seen.get(office, 0), self._recount.facts
-        if seen < len(facts) and seen < self._facts_by(height):
-            block, fact = facts[seen]
+        index = self._reported_counts.get(office, 0)
+        self._reported_counts[office] = index + 1
+        expected_events = self._recount.facts
+        expected = expected_events[index] if index < len(expected_events) else None
+        reported: Fact = (type(event).__name__, *astuple(event)[1:])
+        if expected == (block, reported):
+            return
+
+        key, facts = _describe_difference(event, block, expected)
+        self.tally.break_(now, key, (office,), ((now, event),), at=now, office=office, **facts)
+
+    def _check_none_missing(self, now: Micros, office: OfficeId, height: Height) -> None:
+        """Check that the office reported all expected events up to this block."""
+        index = self._reported_counts.get(office, 0)
+        expected_events = self._recount.facts
+        if index < len(expected_events) and index < self._count_expected_events(height):
+            block, (event_name, _, motion, *_) = expected_events[index]
             self.tally.break_(
                 now,
                 "decisions.not-shown",
@@ -466,41 +501,45 @@ class DecisionsFollowFromBallots:
                 at=now,
                 office=office,
                 height=block,
-                what=observation_sentence(f"decisions:{fact[0]}"),
-                motion=fact[2],
+                what=observation_sentence(f"decisions:{event_name}"),
+                motion=motion,
             )
 
-    def _facts_by(self, height: Height) -> int:
-        """How many facts follow from the blocks up to this one."""
-        facts = self._recount.facts
-        if not facts or facts[-1][0] <= height:
-            return len(facts)
-        return bisect_right(facts, height, key=itemgetter(0))
+    def _count_expected_events(self, height: Height) -> int:
+        """Count the events that follow from the blocks up to this height."""
+        expected_events = self._recount.facts
+        if not expected_events or expected_events[-1][0] <= height:
+            return len(expected_events)
+        return bisect_right(expected_events, height, key=itemgetter(0))
 
     def _end_block_by(self, height: Height) -> None:
-        """The newest block is complete, if it is not above this height."""
-        if self._is_open and self._height <= height:
-            self._is_open = False
-            self._recount.end_block(self._height, self._time)
+        """End the newest block in the recount, unless it is above this height."""
+        if self._is_block_open and self._height <= height:
+            self._is_block_open = False
+            self._recount.end_block(self._height, self._ledger_time)
 
-    def _see_height(self, height: Height) -> None:
-        """Record an office's height. Blocks above the greatest height shown so far are unknown."""
-        if height > self._height and self._unseen is None:
-            self._unseen = self._height + 1
+    def _note_height(self, height: Height) -> None:
+        """Note a gap if an office has a block above the greatest height reported so far."""
+        if height > self._height and self._first_unreported_block is None:
+            self._first_unreported_block = self._height + 1
 
 
-def _difference(
+def _describe_difference(
     event: MotionOpened | BallotTaken | MotionDecided | DecisionEnacted,
     block: Height,
     expected: tuple[Height, Fact] | None,
 ) -> tuple[str, dict[str, object]]:
-    """The key and facts of the finding for an office that differs from the recount."""
-    wanted = None if expected is None else expected[1]
-    same = wanted is not None and wanted[0] == type(event).__name__ and wanted[2] == event.motion
-    if same and wanted is not None:
-        if isinstance(event, MotionDecided) and wanted[3] != event.outcome:
-            return "decisions.other-result", {"motion": event.motion, "said": event.outcome, "counted": wanted[3]}
-        if isinstance(event, DecisionEnacted) and wanted[1] != event.height:
-            return "decisions.other-height", {"motion": event.motion, "height": event.height, "stated": wanted[1]}
-    what = observation_sentence(f"decisions:{type(event).__name__}")
-    return "decisions.unfounded", {"motion": event.motion, "height": block, "what": what}
+    """Return the sentence key and its values for an event that differs from the recount."""
+    event_name = type(event).__name__
+    if expected is not None:
+        _, (expected_name, expected_height, expected_motion, *other_fields) = expected
+        if expected_name == event_name and expected_motion == event.motion:
+            if isinstance(event, MotionDecided) and other_fields[0] != event.outcome:
+                facts = {"motion": event.motion, "said": event.outcome, "counted": other_fields[0]}
+                return "decisions.other-result", facts
+            if isinstance(event, DecisionEnacted) and expected_height != event.height:
+                facts = {"motion": event.motion, "height": event.height, "stated": expected_height}
+                return "decisions.other-height", facts
+
+    description = observation_sentence(f"decisions:{event_name}")
+    return "decisions.unfounded", {"motion": event.motion, "height": block, "what": description}

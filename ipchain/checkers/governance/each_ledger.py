@@ -1,7 +1,10 @@
-"""Judges a guarantee on each ledger of a run with refoundings, as if that ledger had been the only one.
+"""Checks a guarantee on each ledger of a run with refoundings, as if that ledger had been the only one.
+
+A refounding starts a new ledger, with new members, from a block of the old one. A ledger is identified by the step
+that refounded it; the original ledger has the empty name.
 
 A guarantee on entries sees a refounded ledger with the blocks that it kept; offices that are not on it look stopped.
-A guarantee on a protocol sees each instance of consensus by itself, with its own members and heights from 1.
+A guarantee on a protocol sees each instance of consensus separately, with its own members and heights from 1.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -27,145 +30,167 @@ from ipchain.trace import (
 )
 
 Subject = Literal["entries", "protocol", "progress", "losses"]
-"""`progress` is owed only on a ledger that nobody has left. `losses` also counts what a refounding left out."""
+"""What a guarantee is about.
+
+`progress` is required only of a ledger that nobody has left. `losses` also counts the entries that a refounding
+dropped.
+"""
 
 
-class _Entries:
-    """The events of one ledger. `path` are the refoundings that led to it, the oldest first."""
+class _EntryView:
+    """Filters a run down to the events of one ledger. `path` are the refoundings that led to it, the oldest first."""
 
     def __init__(self, path: Sequence[Refounded]) -> None:
-        self._ahead = list(path)
+        self._upcoming = list(path)
         self._ledger = ""
-        self._left: set[OfficeId] = set()
+        self._absent_offices: set[OfficeId] = set()
         self._heads: dict[OfficeId, LedgerShown] = {}
 
-    def shown(self, event: Event) -> Iterator[Event]:
+    def translate(self, event: Event) -> Iterator[Event]:
+        """Yield the events that this ledger sees in place of the given one."""
         office = getattr(event, "office", None)
         if isinstance(event, Refounded):
-            yield from self._moved(event)
-        elif office in self._left:
+            yield from self._on_refounded(event)
+        elif office in self._absent_offices:
             if type(event) is LedgerShown and office in self._heads:
                 yield self._heads[office]
         elif isinstance(event, BlockCommitted | OfficeStarted):
-            if self._ahead and event.height > self._ahead[0].last_block:
+            if self._upcoming and event.height > self._upcoming[0].last_block:
                 yield from self._leave(event.office)
                 return
-            head, root = (event.head, "") if isinstance(event, OfficeStarted) else (event.block, event.state_root)
-            self._heads[event.office] = LedgerShown(event.office, False, event.height, head, root)
+            if isinstance(event, OfficeStarted):
+                head, state_root = event.head, ""
+            else:
+                head, state_root = event.block, event.state_root
+            self._heads[event.office] = LedgerShown(event.office, False, event.height, head, state_root)
             yield event
         else:
             yield event
 
-    def _moved(self, event: Refounded) -> Iterator[Event]:
-        if self._ahead and self._ahead[0].step == event.step:
-            self._ledger = self._ahead.pop(0).step
+    def _on_refounded(self, event: Refounded) -> Iterator[Event]:
+        if self._upcoming and self._upcoming[0].step == event.step:
+            self._ledger = self._upcoming.pop(0).step
             for office in self._heads:
                 yield from self._leave(office)
         if event.step == self._ledger:
-            self._left.discard(event.office)
+            self._absent_offices.discard(event.office)
             yield event
         else:
             yield from self._leave(event.office)
 
     def _leave(self, office: OfficeId) -> Iterator[Event]:
-        if office not in self._left:
-            self._left.add(office)
+        if office not in self._absent_offices:
+            self._absent_offices.add(office)
             yield OfficeStopped(office, 0)
 
 
 def events_of_ledger(records: Sequence[TimedEvent], step: str) -> list[TimedEvent]:
-    """The records of the ledger that this step refounded, those of the blocks that it kept included."""
-    began = {event.step: event for _, event in records if isinstance(event, Refounded)}
-    path = [began[step]]
+    """Select the events of the ledger that this step refounded, including those of the blocks that it kept."""
+    refoundings = {event.step: event for _, event in records if isinstance(event, Refounded)}
+    path = [refoundings[step]]
     while path[0].continues:
-        path.insert(0, began[path[0].continues])
-    view = _Entries(path)
-    return [(now, shown) for now, event in records for shown in view.shown(event)]
+        path.insert(0, refoundings[path[0].continues])
+    view = _EntryView(path)
+    return [(now, visible_event) for now, event in records for visible_event in view.translate(event)]
 
 
-class _Protocol:
-    """The events of the consensus that began with a refounding, by its own heights."""
+class _ProtocolView:
+    """Filters a run down to the consensus instance that began with a refounding, and renumbers its heights from 1."""
 
-    def __init__(self, began: Refounded) -> None:
-        self._step = began.step
-        self._base: Height = began.last_block + 1
+    def __init__(self, refounding: Refounded) -> None:
+        self._step = refounding.step
+        self._base: Height = refounding.last_block + 1
         self._offices: set[OfficeId] = set()
 
-    def shown(self, event: Event) -> Iterator[Event]:
+    def translate(self, event: Event) -> Iterator[Event]:
+        """Yield the event as this instance sees it, or nothing if it belongs to another."""
         office = getattr(event, "office", None)
         if isinstance(event, Refounded):
-            (self._offices.add if event.step == self._step else self._offices.discard)(event.office)
+            if event.step == self._step:
+                self._offices.add(event.office)
+            else:
+                self._offices.discard(event.office)
         elif office is not None and office not in self._offices:
             return
         elif isinstance(event, OfficeStarted | LedgerShown):
             yield replace(event, height=max(0, event.height - self._base))
         elif isinstance(event, BlockCommitted | EntryExecuted | DecisionEnacted):
-            if event.height > self._base + isinstance(event, DecisionEnacted):
+            # A decision carries the height from which it applies, which is one above its block.
+            block_height = event.height - 1 if isinstance(event, DecisionEnacted) else event.height
+            if block_height > self._base:
                 yield replace(event, height=event.height - self._base)
         else:
             yield renumbered(event, -self._base)
 
 
 class OnEachLedger:
-    """One guarantee for each ledger, with one tally. `make` builds it for the scenario of a ledger."""
+    """One instance of a guarantee for each ledger, with a common tally. `build` makes one from a ledger's scenario."""
 
-    def __init__(self, scenario: Scenario, make: Callable[[Scenario], Guarantee], subject: Subject) -> None:
-        first = make(scenario)
-        self.name: Final = first.name
-        kinds: tuple[type[Event], ...] = (*first.watches, *HeldBlocks.watches)
-        self.watches: Final = tuple(dict.fromkeys(kinds))
+    def __init__(self, scenario: Scenario, build: Callable[[Scenario], Guarantee], subject: Subject) -> None:
+        first_guarantee = build(scenario)
+        self.name: Final = first_guarantee.name
+        event_types: tuple[type[Event], ...] = (*first_guarantee.watches, *HeldBlocks.watches)
+        self.watches: Final = tuple(dict.fromkeys(event_types))
         self.tally = CheckCount()
         self._scenario = scenario
-        self._make = make
+        self._build = build
         self._subject = subject
         self._records: list[TimedEvent] = []
         self._paths: dict[str, tuple[Refounded, ...]] = {"": ()}
-        self._ledgers: dict[str, tuple[_Entries | _Protocol, Guarantee]] = {"": (_Entries(()), first)}
+        self._ledgers: dict[str, tuple[_EntryView | _ProtocolView, Guarantee]] = {"": (_EntryView(()), first_guarantee)}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Show the event to the ledgers that it belongs to. A new ledger first sees the run so far."""
+        """Pass the event to the ledgers that it belongs to. A new ledger first receives the run so far."""
         if type(event) is Refounded and event.step not in self._paths:
-            self._begin(event)
+            self._begin_ledger(event)
         self._records.append((now, event))
         for view, guarantee in self._ledgers.values():
             checks, breach = guarantee.tally.checks, guarantee.tally.breach
-            _show(view, guarantee, now, event)
-            self._add(guarantee.tally, checks, is_new=breach is None)
+            _feed(view, guarantee, now, event)
+            self._add_to_tally(guarantee.tally, checks, is_new=breach is None)
 
     def close(self, end: Micros) -> None:
-        """Run the final checks of each ledger. The newest that has something to say describes the result."""
+        """Run the final checks of each ledger. The newest ledger that gives a reason for "not tested" prevails."""
         tally = self.tally
         for _, guarantee in self._ledgers.values():
-            own = guarantee.tally
-            checks, breach = own.checks, own.breach
+            ledger_tally = guarantee.tally
+            checks, breach = ledger_tally.checks, ledger_tally.breach
             guarantee.close(end)
-            self._add(own, checks, is_new=breach is None)
-            if own.missed:
-                tally.is_excused = own.is_excused and (tally.is_excused or not tally.missed)
-            tally.untested, tally.missed = own.untested or tally.untested, own.missed or tally.missed
-        if self._subject == "losses" and (gone := HeldBlocks(self._records).gone()):
-            tally.break_(end, "nothing-lost.refounded", (), (), count=len(gone), reference=gone[0].reference)
+            self._add_to_tally(ledger_tally, checks, is_new=breach is None)
+            if ledger_tally.missed:
+                tally.is_excused = ledger_tally.is_excused and (tally.is_excused or not tally.missed)
+            tally.untested = ledger_tally.untested or tally.untested
+            tally.missed = ledger_tally.missed or tally.missed
 
-    def _begin(self, event: Refounded) -> None:
+        if self._subject != "losses":
+            return
+        if lost := HeldBlocks(self._records).gone():
+            tally.break_(end, "nothing-lost.refounded", (), (), count=len(lost), reference=lost[0].reference)
+
+    def _begin_ledger(self, event: Refounded) -> None:
         path = self._paths[event.step] = (*self._paths[event.continues], event)
-        view: _Entries | _Protocol
+        view: _EntryView | _ProtocolView
         if self._subject == "protocol":
-            view, guarantee = _Protocol(event), self._make(after_refounding(self._scenario, event.by, event.members))
+            view = _ProtocolView(event)
+            guarantee = self._build(after_refounding(self._scenario, event.by, event.members))
         else:
-            view, guarantee = _Entries(path), self._make(self._scenario)
-        for now, earlier in self._records:
-            _show(view, guarantee, now, earlier)
+            view = _EntryView(path)
+            guarantee = self._build(self._scenario)
+
+        for now, earlier_event in self._records:
+            _feed(view, guarantee, now, earlier_event)
         self._ledgers[event.step] = (view, guarantee)
         if self._subject == "progress":
             self._ledgers.pop(event.continues, None)
 
-    def _add(self, own: CheckCount, checks_before: int, *, is_new: bool) -> None:
-        self.tally.checks += own.checks - checks_before
+    def _add_to_tally(self, ledger_tally: CheckCount, checks_before: int, *, is_new: bool) -> None:
+        """Add a ledger's new checks to the common tally, and its violation if that `is_new`."""
+        self.tally.checks += ledger_tally.checks - checks_before
         if is_new:
-            self.tally.breach = self.tally.breach or own.breach
+            self.tally.breach = self.tally.breach or ledger_tally.breach
 
 
-def _show(view: _Entries | _Protocol, guarantee: Guarantee, now: Micros, event: Event) -> None:
-    for shown in view.shown(event):
-        if type(shown) in guarantee.watches:
-            guarantee.observe(now, shown)
+def _feed(view: _EntryView | _ProtocolView, guarantee: Guarantee, now: Micros, event: Event) -> None:
+    for visible_event in view.translate(event):
+        if type(visible_event) in guarantee.watches:
+            guarantee.observe(now, visible_event)

@@ -1,7 +1,7 @@
-"""Who holds which blocks in a run with refoundings: whether there is a second ledger, and what was lost.
+"""Tracks which office holds which blocks in a run with refoundings, to find forks and lost entries.
 
-A refounding may leave out blocks that only stopped offices have. That is a loss, and no second ledger: those offices
-are *left behind*, and their blocks are compared with the others' again only if they start.
+A refounding starts a new ledger from a block of the old one, and may drop blocks that only stopped offices have. That
+is a loss, not a fork. Those offices are *left behind*: their blocks are compared again only if they restart.
 """
 
 from collections.abc import Iterable, Iterator
@@ -22,7 +22,7 @@ class Fork(NamedTuple):
 
 
 class HeldBlocks:
-    """Feed it with its `watches`. The attributes are read-only."""
+    """The blocks of all offices. Feed it the events in `watches`, and treat its attributes as read-only."""
 
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted, OfficeStopped, Refounded,
@@ -30,121 +30,136 @@ class HeldBlocks:
 
     def __init__(self, records: Iterable[TimedEvent] = ()) -> None:
         self.blocks: dict[str, BlockCommitted] = {}
-        """Every block by its hash, each after the one before it."""
+        """Every block by its hash, parents before children."""
         self.heads: dict[OfficeId, str] = {}
         """The last block of each office that is not left behind."""
         self.fork: Fork | None = None
-        """The first one."""
+        """The first fork, if there was any."""
         self.refoundings: dict[str, tuple[Micros, Refounded]] = {}
-        self._effects: dict[str, dict[int, EntryExecuted]] = {}
+        self._effective_entries: dict[str, dict[int, EntryExecuted]] = {}
         self._dropped: dict[str, list[str]] = {}
         """By refounding: the blocks of its old ledger that were final then, and that it did not keep."""
         self._stopped: set[OfficeId] = set()
-        self._held: dict[Height, tuple[OfficeId, BlockCommitted]] = {}
+        self._first_holders: dict[Height, tuple[OfficeId, BlockCommitted]] = {}
+        """By height: the first office that has held a block there since the last refounding, and that block."""
         for now, event in records:
             self.observe(now, event)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Handle one event."""
+        """Handle a block, an executed entry, a start or stop, or a refounding."""
         if type(event) is BlockCommitted:
             self.blocks.setdefault(event.block, event)
-            self._hold(now, event.office, event.block)
+            self._set_head(now, event.office, event.block)
         elif type(event) is EntryExecuted and event.outcome in TAKES_EFFECT:
-            self._effects.setdefault(self.heads[event.office], {}).setdefault(event.index, event)
+            self._effective_entries.setdefault(self.heads[event.office], {}).setdefault(event.index, event)
         elif type(event) is OfficeStarted:
             self._stopped.discard(event.office)
-            self._hold(now, event.office, event.head)
+            self._set_head(now, event.office, event.head)
         elif type(event) is LedgerShown and event.up and event.office in self._stopped:
-            self._hold(now, event.office, event.head)  # it has started again, and still waits for its peers
+            self._set_head(now, event.office, event.head)  # it has started again, and still waits for its peers
         elif type(event) is OfficeStopped:
             self._stopped.add(event.office)
         elif type(event) is Refounded:
-            self._refounded(now, event)
+            self._on_refounded(now, event)
 
     def lost(self, step: str) -> list[EntryExecuted]:
-        """The entries that had taken effect before this refounding, and have not on the ledger that it began."""
-        return self._without(self._dropped[step], self._following(self.refoundings[step][1].block))
+        """List the entries that had taken effect before this refounding, but have not on the new ledger."""
+        _, refounding = self.refoundings[step]
+        return self._list_entries_only_in(self._dropped[step], self._list_descendants(refounding.block))
 
     def gone(self) -> list[EntryExecuted]:
-        """The lost entries that only offices hold that were left behind."""
-        held = (block.block for head in set(self.heads.values()) for block in self._chain(head))
-        return self._without((block for dropped in self._dropped.values() for block in dropped), held)
+        """List the lost entries that are held only by offices that were left behind."""
+        dropped_blocks = (block for blocks in self._dropped.values() for block in blocks)
+        live_blocks = (block.block for head in set(self.heads.values()) for block in self._walk_back(head))
+        return self._list_entries_only_in(dropped_blocks, live_blocks)
 
-    def _without(self, dropped: Iterable[str], kept: Iterable[str]) -> list[EntryExecuted]:
-        def requests(blocks: Iterable[str]) -> dict[tuple[OfficeId, str], EntryExecuted]:
-            return {
-                (one.signer, one.reference): one for block in blocks for one in self._effects.get(block, {}).values()
-            }
+    def _list_entries_only_in(self, dropped_blocks: Iterable[str], live_blocks: Iterable[str]) -> list[EntryExecuted]:
+        """List the entries of the dropped blocks whose requests did not take effect again in the live blocks."""
+        live_requests = self._index_by_request(live_blocks)
+        dropped_requests = self._index_by_request(dropped_blocks)
+        return [entry for request, entry in dropped_requests.items() if request not in live_requests]
 
-        again = requests(kept)
-        return [entry for request, entry in requests(dropped).items() if request not in again]
+    def _index_by_request(self, blocks: Iterable[str]) -> dict[tuple[OfficeId, str], EntryExecuted]:
+        return {
+            (entry.signer, entry.reference): entry
+            for block in blocks
+            for entry in self._effective_entries.get(block, {}).values()
+        }
 
-    def _refounded(self, now: Micros, event: Refounded) -> None:
+    def _on_refounded(self, now: Micros, event: Refounded) -> None:
         self.heads.pop(event.office, None)
         if event.step in self.refoundings:
             return
         self.refoundings[event.step] = (now, event)
-        self._dropped[event.step] = self._following(event.head)
-        self._held.clear()
+        self._dropped[event.step] = self._list_descendants(event.head)
+
+        self._first_holders.clear()
         self.heads = {office: head for office, head in self.heads.items() if office not in self._stopped}
         for office, head in self.heads.items():
-            self._hold(now, office, head)
+            self._set_head(now, office, head)
 
-    def _hold(self, now: Micros, office: OfficeId, head: str) -> None:
+    def _set_head(self, now: Micros, office: OfficeId, head: str) -> None:
+        """Record the office's last block, and look for the lowest height at which its chain forks from the others."""
         self.heads[office] = head
-        found = None
-        for block in self._chain(head) if self.fork is None else ():
-            holder, first = self._held.get(block.height, (office, None))
-            if first is block:
-                break
-            if first is None:
-                self._held[block.height] = (office, block)
-            else:
-                found = Fork(now, (holder, office), (first, block))
-        self.fork = self.fork or found
+        if self.fork is not None:
+            return
 
-    def _chain(self, head: str) -> Iterator[BlockCommitted]:
+        for block in self._walk_back(head):
+            first_holder, first_block = self._first_holders.get(block.height, (office, None))
+            if first_block is block:
+                break
+            if first_block is None:
+                self._first_holders[block.height] = (office, block)
+            else:
+                self.fork = Fork(now, (first_holder, office), (first_block, block))
+
+    def _walk_back(self, head: str) -> Iterator[BlockCommitted]:
         while block := self.blocks.get(head):
             yield block
             head = block.previous
 
-    def _following(self, head: str) -> list[str]:
-        found = {head: None}
+    def _list_descendants(self, head: str) -> list[str]:
+        """List the hashes of all blocks that build on this one, without the block itself."""
+        subtree = {head: None}
         for block in self.blocks.values():
-            if block.previous in found:
-                found[block.block] = None
-        return list(found)[1:]
+            if block.previous in subtree:
+                subtree[block.block] = None
+        return list(subtree)[1:]
 
 
 class SameLedgerAfterRefounding:
-    """`same-ledger` for a run with refoundings."""
+    """Checks `same-ledger` in a run with refoundings."""
 
     name: Final = "same-ledger"
     watches: Final = HeldBlocks.watches
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self._held = HeldBlocks()
+        self._blocks = HeldBlocks()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Compare the blocks of an office with those of the others."""
-        was_whole = self._held.fork is None
-        self._held.observe(now, event)
+        had_fork = self._blocks.fork is not None
+        self._blocks.observe(now, event)
         self.tally.checks += type(event) is BlockCommitted
-        if was_whole and (fork := self._held.fork):
-            (first, office), (held, other) = fork.offices, fork.blocks
-            self.tally.break_(
-                now,
-                "same-ledger.fork",
-                fork.offices,
-                ((now, event),),
-                height=held.height,
-                first=first,
-                first_block=held.block[:12],
-                office=office,
-                block=other.block[:12],
-                at=now,
-            )
+        fork = self._blocks.fork
+        if had_fork or fork is None:
+            return
+
+        first_office, second_office = fork.offices
+        first_block, second_block = fork.blocks
+        self.tally.break_(
+            now,
+            "same-ledger.fork",
+            fork.offices,
+            ((now, event),),
+            height=first_block.height,
+            first=first_office,
+            first_block=first_block.block[:12],
+            office=second_office,
+            block=second_block.block[:12],
+            at=now,
+        )
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""

@@ -1,11 +1,13 @@
-"""Checks that a ledger is refounded only as the emergency clause allows.
+"""Checks that a ledger is refounded (restarted with new members) only as the emergency clause allows.
 
-- Enough signers of the clause have signed the block before the refounding, and the new members.
+- Enough of the clause's signers have signed the block before the refounding, and the list of new members.
 - No signer or member had a newer block.
-- None of them has a block that was proposed in the time `after`, and the running members were no quorum in it.
+- The ledger had stalled for the clause's period `after`: none of them has a block that was proposed in that period,
+  and the running members were not a quorum during it.
 
-The last point is known from stops and starts alone. It is not judged from the first fault of another kind, or change of
-members, on; nor if a request has waited all that time. Source of the rules: docs/governance.md.
+Whether a quorum was running is inferred from stops and starts alone. That part is skipped from the first fault of
+another kind or change of members on, and if a request has been pending for the whole period.
+Source of the rules: docs/governance.md.
 """
 
 from typing import Final
@@ -39,7 +41,7 @@ from ipchain.trace import (
 
 
 class RefoundedByClause:
-    """Judges each refounding when its first member moves, and its signatures when an office executes them."""
+    """Checks each refounding when its first member switches to it, and its signatures when an office executes it."""
 
     name: Final = ON_REFOUNDINGS
     watches: Final = (
@@ -53,22 +55,22 @@ class RefoundedByClause:
         self._verifier = verifier
         self._clause = scenario.governance.settings.emergency
         self._voters = voters_of(scenario)
-        self._blocks: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
+        self._last_blocks: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
         self._keys: dict[OfficeId, set[str | None]] = {}
         self._running: set[OfficeId] = set()
         self._quorum_at: Micros = 0
-        """The last moment at which a quorum is known to have run."""
+        """The last time at which a quorum is known to have been running."""
         self._knows_quorum = True
-        self._waiting: dict[str, Micros] = {}
-        self._began: dict[str, Refounded] = {}
+        self._pending_requests: dict[str, Micros] = {}
+        self._refoundings: dict[str, Refounded] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Handle one event."""
-        if self._knows_quorum and self._is_quorum():
+        """Track blocks, running offices, keys and requests, and check a refounding."""
+        if self._knows_quorum and self._is_quorum_running():
             self._quorum_at = now
         match event:
             case BlockCommitted(office):
-                self._blocks[office] = (min(now, event.ledger_time), event)
+                self._last_blocks[office] = (min(now, event.ledger_time), event)
             case OfficeStarted(office):
                 self._running.add(office)
             case OfficeStopped(office):
@@ -78,51 +80,63 @@ class RefoundedByClause:
             case KeyChanged(role="event", owner=owner, new=new) if new:
                 self._keys.setdefault(owner, {None}).add(new)
             case Requested(request=request, verb=verb) if verb not in {*ENTERS_NOTHING, REFOUND}:
-                self._waiting.setdefault(request, now)
+                self._pending_requests.setdefault(request, now)
             case EntryExecuted():
-                self._executed(now, event)
-            case Refounded(step=step) if step not in self._began:
-                self._began[step] = event
-                self._judge_time(now, event)
+                self._on_entry(now, event)
+            case Refounded(step=step) if step not in self._refoundings:
+                self._refoundings[step] = event
+                self._check_timing(now, event)
                 self._knows_quorum = False
             case _:
                 pass
 
     def close(self, end: Micros) -> None:
-        """Say what was missing, in case nothing was checked."""
+        """Set the reason for "not tested", which applies if there was no refounding."""
         self.tally.untested = observation_sentence("refounded.none")
 
-    def _is_quorum(self) -> bool:
-        consensus, power = self._scenario.consensus, self._voters.power_of
+    def _is_quorum_running(self) -> bool:
+        consensus = self._scenario.consensus
         if consensus.model == "hub":
-            return (consensus.settings.first_leader or min(consensus.members)) in self._running
-        quorum = QUORUM.get(consensus.model) or MODELS[consensus.model].quorum
-        return power(self._running.intersection(consensus.members)) >= quorum(power(consensus.members))
+            hub = consensus.settings.first_leader or min(consensus.members)
+            return hub in self._running
 
-    def _judge_time(self, now: Micros, event: Refounded) -> None:
+        quorum_size = QUORUM.get(consensus.model) or MODELS[consensus.model].quorum
+        running_power = self._voters.power_of(self._running.intersection(consensus.members))
+        return running_power >= quorum_size(self._voters.power_of(consensus.members))
+
+    def _check_timing(self, now: Micros, event: Refounded) -> None:
+        """Check that the old ledger had stalled long enough, and that the new one starts from its last known block."""
         self.tally.checks += 1
-        since = now - (self._clause.after_us if self._clause else 0)
-        blocks = [self._blocks[one] for one in (*event.signers, *event.members) if one in self._blocks]
-        has_waited = min(self._waiting.values(), default=now) <= since
-        worked_at = max((*(at for at, _ in blocks), 0 if has_waited else self._quorum_at))
-        if worked_at > since:
-            self._violation(now, event, "refounded.too-soon", event.step, worked_at=worked_at)
-        if newer := [block.office for _, block in blocks if block.height > event.last_block]:
-            self._violation(now, event, "refounded.not-last", event.step, holder=newer[0], height=event.last_block)
+        period_start = now - (self._clause.after_us if self._clause else 0)
+        offices = (*event.signers, *event.members)
+        blocks = [self._last_blocks[office] for office in offices if office in self._last_blocks]
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+        has_stalled_request = min(self._pending_requests.values(), default=now) <= period_start
+        quorum_at = 0 if has_stalled_request else self._quorum_at
+        worked_at = max((quorum_at, *(proposed_at for proposed_at, _ in blocks)))
+        if worked_at > period_start:
+            self._report(now, event, "refounded.too-soon", event.step, worked_at=worked_at)
+
+        if offices_ahead := [block.office for _, block in blocks if block.height > event.last_block]:
+            self._report(now, event, "refounded.not-last", event.step, holder=offices_ahead[0], height=event.last_block)
+
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.office == event.signer:
-            self._waiting.pop(event.reference, None)
+            self._pending_requests.pop(event.reference, None)
         if event.verb != REFOUND or event.outcome != "final":
             return
-        self.tally.checks += 1
-        content, began = transaction_of(event.body), self._began.get(event.reference)
-        act = decode(content.payload, Refounding)
-        signers = signers_of(content, self._verifier, simulated_network(self._scenario), self._keys)
-        is_signed = self._clause is not None and len(signers.intersection(self._clause.signers)) >= self._clause.needed
-        follows = self._blocks[event.office][1].previous
-        if not is_signed or began is None or (act.head.hex(), act.members) != (follows, began.members):
-            self._violation(now, event, "refounded.unsigned", event.reference)
 
-    def _violation(self, now: Micros, event: Refounded | EntryExecuted, key: str, step: str, **facts: object) -> None:
+        self.tally.checks += 1
+        transaction = transaction_of(event.body)
+        act = decode(transaction.payload, Refounding)
+        signers = signers_of(transaction, self._verifier, simulated_network(self._scenario), self._keys)
+        is_signed = self._clause is not None and len(signers.intersection(self._clause.signers)) >= self._clause.needed
+
+        refounding = self._refoundings.get(event.reference)
+        _, block = self._last_blocks[event.office]
+        matches_act = refounding is not None and (act.head.hex(), act.members) == (block.previous, refounding.members)
+        if not is_signed or not matches_act:
+            self._report(now, event, "refounded.unsigned", event.reference)
+
+    def _report(self, now: Micros, event: Refounded | EntryExecuted, key: str, step: str, **facts: object) -> None:
         self.tally.break_(now, key, (event.office,), ((now, event),), at=now, step=step, **facts)

@@ -1,9 +1,9 @@
-"""Checks that each block is judged by its own settings.
+"""Checks that each block is executed under the settings in force at its height: its schema and endorsement rules.
 
-`SchemaUnderstood`: no office executes a block whose schema it cannot read, and one that stops says so, truly.
-`EndorsedAsRequired`: an act is refused for its endorsements exactly if too few members have signed it.
+`SchemaUnderstood`: no office executes a block whose schema it cannot read, and one that stops reports the true reason.
+`EndorsedAsRequired`: an act is refused for lack of endorsements exactly if too few members have signed it.
 
-Both derive the settings of a block from the decisions in the trace, and share with the offices only the form of a
+Both derive the settings of a block from the decisions in the trace, and share with the offices only the format of a
 motion and of the signed statement. Source of the rules: docs/governance.md.
 """
 
@@ -40,18 +40,18 @@ from ipchain.trace import (
 
 
 class SettingsByBlock:
-    """The settings of each block, as far as the decisions so far have fixed them. Feed it with its `watches`."""
+    """The settings of each block, as far as the decisions so far determine them. Feed it the events in `watches`."""
 
     watches: Final[tuple[type[Event], ...]] = (MotionOpened, DecisionEnacted)
 
     def __init__(self, scenario: Scenario) -> None:
-        first = scenario.governance.settings
-        self.changes = [SettingsChange(first.schema, first.endorse)]
-        """Each with the block from which it does apply, in that order."""
+        initial_settings = scenario.governance.settings
+        self.changes = [SettingsChange(initial_settings.schema, initial_settings.endorse)]
+        """The changes, each with the block from which it really applies, in that order."""
         self._has_settings = clauses.SETTINGS.is_in(scenario.law)
         self._proposed_here: set[str] = set()
         self._enacted: set[str] = set()
-        self._offices = {one.code for one in scenario.offices}
+        self._offices = {office.code for office in scenario.offices}
         self._members = set(scenario.governance.constitution.members)
         self._suspended: set[OfficeId] = set()
 
@@ -62,20 +62,26 @@ class SettingsByBlock:
         if type(event) is not DecisionEnacted or event.obstacle or event.motion in self._enacted:
             return
         self._enacted.add(event.motion)
-        self._seat(event.kind, {OfficeId(event.concerns)} & self._offices)
-        if event.kind == "upgrade" and (law := law_in(event.concerns)):
+        self._apply_membership(event.kind, {OfficeId(event.concerns)} & self._offices)
+        if event.kind != "upgrade":
+            return
+
+        if law := law_in(event.concerns):
             self._has_settings = clauses.SETTINGS.is_in(law)
-        elif event.kind == "upgrade" and self._has_settings and (change := settings_in(event.concerns)):
-            named = change.from_block if event.motion in self._proposed_here else 0
-            self.changes.append(SettingsChange(change.schema, change.endorse, max(named, event.height)))
-            self.changes.sort(key=lambda one: one.from_block)
+            return
+        if not self._has_settings:
+            return
+        if change := settings_in(event.concerns):
+            requested_block = change.from_block if event.motion in self._proposed_here else 0
+            self.changes.append(SettingsChange(change.schema, change.endorse, max(requested_block, event.height)))
+            self.changes.sort(key=lambda change: change.from_block)
 
     def refound(self, members: Collection[OfficeId]) -> None:
         """Note the members after a refounding."""
-        self._seat("admit-office", set(members))
+        self._apply_membership("admit-office", set(members))
         self._members = set(members)
 
-    def _seat(self, kind: str, offices: set[OfficeId]) -> None:
+    def _apply_membership(self, kind: str, offices: set[OfficeId]) -> None:
         if kind == "admit-office":
             self._suspended -= offices - self._members
             self._members |= offices
@@ -92,17 +98,20 @@ class SettingsByBlock:
         return self._members - self._suspended
 
     def schema(self, height: Height) -> int:
-        """The schema of this block."""
-        return next(one.schema for one in reversed(self.changes) if one.schema and one.from_block <= height)
+        """Return the schema version of the block at this height."""
+        return next(change.schema for change in reversed(self.changes) if change.schema and change.from_block <= height)
 
     def signatures(self, act: str, height: Height) -> tuple[int, Height]:
-        """How many offices must sign the act in this block, and since which block; 0 for the first rule."""
-        rules = ((dict(one.endorse).get(act), one.from_block) for one in reversed(self.changes))
-        return next(((count, since) for count, since in rules if count and since <= height), (1, 0))
+        """Return how many offices must sign the act at this height, and from which block (0: from the start)."""
+        for change in reversed(self.changes):
+            count = dict(change.endorse).get(act)
+            if count and change.from_block <= height:
+                return count, change.from_block
+        return 1, 0
 
 
 class SchemaUnderstood:
-    """Judges the offices that a scenario lets upgrade; the others read every schema."""
+    """Checks the offices that the scenario upgrades. The others can read every schema."""
 
     name: Final = ON_SCHEMAS
     watches: Final[tuple[type[Event], ...]] = (
@@ -116,33 +125,35 @@ class SchemaUnderstood:
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
         self._settings = SettingsByBlock(scenario)
-        self._reads = first_schemas(scenario)
-        self._said: set[tuple[OfficeId, Height]] = set()
+        self._max_schemas = first_schemas(scenario)
+        self._reported_stops: set[tuple[OfficeId, Height]] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Compare what an office executes, and where it stops, with what it reads."""
+        """Compare the blocks that an office executes, and the one at which it stops, with the schemas it can read."""
         self._settings.observe(event)
         match event:
             case OfficeUpgraded(office, version):
-                self._reads[office] = max(version, self._reads.get(office, version))
-            case BlockCommitted(office, height) if office in self._reads:
-                self._expect(now, event, height, "schema.guessed", is_right=self._can_read(office, height))
+                self._max_schemas[office] = max(version, self._max_schemas.get(office, version))
+            case BlockCommitted(office, height) if office in self._max_schemas:
+                self._require(now, event, height, "schema.guessed", is_right=self._can_read(office, height))
             case SchemaUnread(office, height, version):
-                self._said.add((office, height))
-                is_true = version == self._settings.schema(height) and not self._can_read(office, height)
-                self._expect(now, event, height, "schema.stopped", is_right=is_true)
+                self._reported_stops.add((office, height))
+                is_justified = version == self._settings.schema(height) and not self._can_read(office, height)
+                self._require(now, event, height, "schema.stopped", is_right=is_justified)
             case LedgerShown(office, True, height) if not self._can_read(office, height + 1):
-                self._expect(now, event, height + 1, "schema.silent", is_right=(office, height + 1) in self._said)
+                self._require(
+                    now, event, height + 1, "schema.silent", is_right=(office, height + 1) in self._reported_stops
+                )
             case _:
                 pass
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
     def _can_read(self, office: OfficeId, height: Height) -> bool:
-        return office not in self._reads or self._settings.schema(height) <= self._reads[office]
+        return office not in self._max_schemas or self._settings.schema(height) <= self._max_schemas[office]
 
-    def _expect(
+    def _require(
         self,
         now: Micros,
         event: BlockCommitted | SchemaUnread | LedgerShown,
@@ -158,24 +169,27 @@ class SchemaUnderstood:
 
 
 def signers_of(
-    content: Transaction, verifier: Verifier, network: str, keys: Mapping[OfficeId, Collection[str | None]]
+    transaction: Transaction, verifier: Verifier, network: str, keys: Mapping[OfficeId, Collection[str | None]]
 ) -> set[OfficeId]:
-    """The offices that signed an entry or endorsed it. `keys` are those that count, where it is not just the first."""
-    said = statement(content.office, content.reference, content.kind, content.payload)
-    return {content.office} | {
-        office
-        for office, signature in endorsements_of(content)
-        for key in keys.get(office, (None,))
-        if (
-            verifier.verify(office, PURPOSE, said, signature)
-            if key is None
-            else signed_with(bytes.fromhex(key), network, office, PURPOSE, said, signature)
-        )
-    }
+    """Return the office that submitted the transaction, and those whose endorsements verify.
+
+    `keys` has the valid keys of offices that have changed theirs. None stands for an office's initial key.
+    """
+    message = statement(transaction.office, transaction.reference, transaction.kind, transaction.payload)
+    signers = {transaction.office}
+    for office, signature in endorsements_of(transaction):
+        for key in keys.get(office, (None,)):
+            if key is None:
+                is_valid = verifier.verify(office, PURPOSE, message, signature)
+            else:
+                is_valid = signed_with(bytes.fromhex(key), network, office, PURPOSE, message, signature)
+            if is_valid:
+                signers.add(office)
+    return signers
 
 
 class EndorsedAsRequired:
-    """Counts the signatures on each entry again, when the first office executes it."""
+    """Recounts the signatures on each entry when the first office executes it."""
 
     name: Final = ON_ENDORSEMENTS
     watches: Final[tuple[type[Event], ...]] = (*SettingsByBlock.watches, EntryExecuted, KeyChanged)
@@ -188,55 +202,61 @@ class EndorsedAsRequired:
         self._acts = endorsed_acts(scenario)
         self._keys: dict[OfficeId, tuple[str, ...]] = {}
         self._key_changes: set[tuple[object, ...]] = set()
-        self._spent: set[bytes] = set()
-        self._position = -1
+        self._used_statements: set[bytes] = set()
+        self._last_position = -1
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Judge an entry, or note who may sign from the next block on, and with which key."""
+        """Check an entry, or note who may sign from the next block on, and with which key."""
         if type(event) is EntryExecuted:
-            self._executed(now, event)
+            self._on_entry(now, event)
         elif type(event) is KeyChanged:
             change = (event.owner, event.height, event.old, event.new)
             if event.role == "event" and change not in self._key_changes:
                 self._key_changes.add(change)
-                kept = tuple(key for key in self._keys.get(event.owner, ()) if key != event.old)
-                self._keys[event.owner] = (event.new,) if event.new else kept
+                remaining_keys = tuple(key for key in self._keys.get(event.owner, ()) if key != event.old)
+                self._keys[event.owner] = (event.new,) if event.new else remaining_keys
         else:
             self._settings.observe(event)
 
     def close(self, end: Micros) -> None:
-        """Say what was missing, in case nothing was checked."""
+        """Set the reason for "not tested", which applies if no act needed endorsements."""
         self.tally.untested = observation_sentence("endorsed.no-act")
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         position = event.height << POSITION_SHIFT | event.index
-        if position <= self._position or event.outcome == "repeated":
+        if position <= self._last_position or event.outcome == "repeated":
             return
-        self._position = position
+        self._last_position = position
         try:
-            content = transaction_of(event.body)
+            transaction = transaction_of(event.body)
         except EncodingError:
             return
         if event.verb == REFOUND and event.outcome == "final":
-            self._settings.refound(decode(content.payload, Refounding).members)
-        act = act_named(content.kind, content.payload)
-        is_judged = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}
-        if is_judged or event.reason == NOT_ENDORSED:
-            self._count(now, event, content, act)
+            self._settings.refound(decode(transaction.payload, Refounding).members)
+        act = act_named(transaction.kind, transaction.payload)
+        needs_endorsements = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}
+        if needs_endorsements or event.reason == NOT_ENDORSED:
+            self._check_signatures(now, event, transaction, act)
 
-    def _count(self, now: Micros, event: EntryExecuted, content: Transaction, act: str) -> None:
+    def _check_signatures(self, now: Micros, event: EntryExecuted, transaction: Transaction, act: str) -> None:
         self.tally.checks += 1
-        able, said = self._settings.may_sign, statement(event.signer, event.reference, event.verb, content.payload)
-        signers = (
-            {event.signer} if said in self._spent else signers_of(content, self._verifier, self._network, self._keys)
-        )
-        if endorsements_of(content) and event.reason != "number-used":
-            self._spent.add(said)
-        signed, (needed, _) = len(signers & able), self._settings.signatures(act, event.height)
-        if event.signer in able and (signed < needed) != (event.reason == NOT_ENDORSED):
+        message = statement(event.signer, event.reference, event.verb, transaction.payload)
+        if message in self._used_statements:  # endorsements count only once
+            signers = {event.signer}
+        else:
+            signers = signers_of(transaction, self._verifier, self._network, self._keys)
+        if endorsements_of(transaction) and event.reason != "number-used":
+            self._used_statements.add(message)
+
+        eligible_offices = self._settings.may_sign
+        signed = len(signers & eligible_offices)
+        needed, _ = self._settings.signatures(act, event.height)
+        has_too_few = signed < needed
+        was_refused = event.reason == NOT_ENDORSED
+        if event.signer in eligible_offices and has_too_few != was_refused:
             self.tally.break_(
                 now,
-                "endorsed.too-few" if signed < needed else "endorsed.turned-away",
+                "endorsed.too-few" if has_too_few else "endorsed.turned-away",
                 (event.office,),
                 ((now, event),),
                 at=now,

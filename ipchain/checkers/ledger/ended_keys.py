@@ -1,11 +1,11 @@
-"""Checks that no entry takes effect under an ended key, and that none is refused for a valid key (K-09, K-10).
+"""Checks that no entry takes effect under a replaced or revoked key, or is refused under a valid one (K-09, K-10).
 
 The checker follows each office's ledger separately. Its key changes determine which key signs from which block. The
 block that contains a change is the last one for the old key.
 
 Votes are checked against consensus keys in the same way: each office has one valid key per block.
 
-Not here: signature checks (`signatures`), and who may change a key (`ipchain.identity.key_history`).
+`signatures` verifies the signatures themselves, and `ipchain.identity.key_history` decides who may change a key.
 """
 
 from collections import defaultdict
@@ -27,20 +27,21 @@ from ipchain.trace import EntryExecuted, Event, KeyChanged, VotesCounted
 _TOOK_EFFECT: Final = frozenset({"final", "pending"})
 
 
-class _Copy(Struct):
-    """The signing keys of all offices by height, according to one ledger. None is the initial key."""
+class _KeyHistory(Struct):
+    """The keys of all offices, each with the height from which it applies, according to one office's ledger."""
 
     keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = {}
+    """The keys that sign entries. None is the initial key, and empty bytes mean that the key was revoked."""
     seats: dict[OfficeId, list[tuple[Height, str]]] = {}
-    """The same for votes, in hexadecimal; empty where none counts."""
+    """The consensus keys that sign votes, in hexadecimal; empty while no key is valid."""
     versions: dict[OfficeId, int] = {}
-    """The newest word of the registry on each office's key."""
+    """The version of the registry's newest notice about each office's key."""
 
-    def key_at(self, signer: OfficeId, height: Height) -> bytes | None:
-        """The key that signs for this office in this block; nothing where it was revoked."""
+    def find_signing_key(self, signer: OfficeId, height: Height) -> bytes | None:
+        """Find the key that signs this office's entries at this height, in the form that `keys` has."""
         return next((key for since, key in reversed(self.keys.get(signer, [])) if since <= height), None)
 
-    def turn(self, event: KeyChanged) -> None:
+    def change_voting_key(self, event: KeyChanged) -> None:
         """Change or revoke an office's consensus key after this height."""
         history = self.seats.setdefault(event.owner, [(0, event.old)])
         if (event.height + 1, event.new) in history:
@@ -48,51 +49,56 @@ class _Copy(Struct):
         if event.new or history[-1][1] == event.old:
             history.append((event.height + 1, event.new))
 
-    def voting_key_at(self, voter: OfficeId, height: Height) -> str:
-        """The key that votes for this office on this block."""
+    def find_voting_key(self, voter: OfficeId, height: Height) -> str:
+        """Find the key that signs this office's votes at this height."""
         return next(key for since, key in reversed(self.seats[voter]) if since <= height)
 
 
 class KeysEndInTime:
-    """Watches entries and votes of offices whose key has changed."""
+    """Checks the entries and votes of offices whose key has changed."""
 
-    __slots__ = ("_copies", "tally")
+    __slots__ = ("_histories", "tally")
     name: Final = "keys-end-in-time"
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, KeyChanged, VotesCounted)
 
     def __init__(self) -> None:
         self.tally = CheckCount()
         self.tally.untested = observation_sentence("keys.none-ended")
-        self._copies: defaultdict[OfficeId, _Copy] = defaultdict(_Copy)
+        self._histories: defaultdict[OfficeId, _KeyHistory] = defaultdict(_KeyHistory)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One entry executed at one office, or one decision with its votes."""
+        """Handle a key change, the votes counted for a decision, or an executed entry."""
         if isinstance(event, KeyChanged):
             if event.role == KeyRole.CONSENSUS.value:
-                self._copies[event.office].turn(event)
+                self._histories[event.office].change_voting_key(event)
             return
         if isinstance(event, VotesCounted):
-            self._count(now, event)
+            self._check_votes(now, event)
             return
+
         assert isinstance(event, EntryExecuted)
-        copy = self._copies[event.office]
+        key_history = self._histories[event.office]
         try:
-            content = transaction_of(event.body)
+            transaction = transaction_of(event.body)
         except EncodingError:
             return
         if event.verb in VERBS:
             if event.outcome == "final":
-                _enter(copy, content, event.height)
+                _apply_key_act(key_history, transaction, event.height)
             return
         if event.verb == "take" and event.outcome == "final" and not event.right:
-            _follow(copy, content, event.height)
-        if event.signer not in copy.keys:
+            _apply_registry_notice(key_history, transaction, event.height)
+        if event.signer not in key_history.keys:
             return
+
         self.tally.checks += 1
-        named = content.key if isinstance(content, KeyedTransaction) else None
-        counts = named == copy.key_at(event.signer, event.height)
+        used_key = transaction.key if isinstance(transaction, KeyedTransaction) else None
+        is_key_valid = used_key == key_history.find_signing_key(event.signer, event.height)
         takes_effect = event.outcome in _TOOK_EFFECT
-        if counts if event.reason in KEY_FAULTS else not counts and takes_effect:
+        is_refused_for_key = event.reason in KEY_FAULTS
+        is_wrongly_refused = is_refused_for_key and is_key_valid
+        is_wrongly_accepted = not is_refused_for_key and takes_effect and not is_key_valid
+        if is_wrongly_refused or is_wrongly_accepted:
             self.tally.break_(
                 now,
                 "keys.took-effect" if takes_effect else "keys.turned-away",
@@ -105,13 +111,13 @@ class KeysEndInTime:
                 at=now,
             )
 
-    def _count(self, now: Micros, event: VotesCounted) -> None:
-        copy = self._copies[event.office]
+    def _check_votes(self, now: Micros, event: VotesCounted) -> None:
+        key_history = self._histories[event.office]
         for voter, key in event.keys:
-            if voter not in copy.seats:
+            if voter not in key_history.seats:
                 continue
             self.tally.checks += 1
-            if key != copy.voting_key_at(voter, event.height):
+            if key != key_history.find_voting_key(voter, event.height):
                 self.tally.break_(
                     now,
                     "keys.vote-counted",
@@ -124,22 +130,22 @@ class KeysEndInTime:
                 )
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
 
-def _follow(copy: _Copy, content: Transaction, height: Height) -> None:
-    """Record the key that a registry names, unless a newer word came first."""
-    notice = notice_in(content.payload)
-    if isinstance(notice, KeyNotice) and notice.version > copy.versions.get(notice.office, 0):
-        copy.versions[notice.office] = notice.version
-        copy.keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))
+def _apply_registry_notice(key_history: _KeyHistory, transaction: Transaction, height: Height) -> None:
+    """Record the key that the registry ledger announces, unless a newer notice arrived first."""
+    notice = notice_in(transaction.payload)
+    if isinstance(notice, KeyNotice) and notice.version > key_history.versions.get(notice.office, 0):
+        key_history.versions[notice.office] = notice.version
+        key_history.keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))
 
 
-def _enter(copy: _Copy, content: Transaction, height: Height) -> None:
+def _apply_key_act(key_history: _KeyHistory, transaction: Transaction, height: Height) -> None:
     """Record a key change, which applies from the next block."""
-    act = decode_key_act(content.kind, content.payload)
+    act = decode_key_act(transaction.kind, transaction.payload)
     if act.role == KeyRole.EVENT.value:
-        history = copy.keys.setdefault(act.office, [(0, None)])
+        history = key_history.keys.setdefault(act.office, [(0, None)])
         if isinstance(act, KeyRotation):
             history.append((height + 1, act.new))
         elif history[-1][1] in {None, act.old}:

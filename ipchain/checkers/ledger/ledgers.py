@@ -4,7 +4,7 @@
 `NothingLost`: a ledger grows only by the block that follows its last. Entries are executed in order and take effect
 once. A restart restores all committed blocks, and they are still there at the end.
 
-Not here: how soon an office must catch up (`liveness`).
+`liveness` checks how soon an office catches up.
 """
 
 from collections import defaultdict
@@ -31,59 +31,59 @@ from ipchain.trace.events import NEW_STORE
 
 
 class SameLedger:
-    """Never two different blocks at one height, whichever office shows them."""
+    """Checks that no two offices report different blocks, or different state roots, at one height."""
 
-    __slots__ = ("_first", "tally")
+    __slots__ = ("_first_blocks", "tally")
     name: Final = "same-ledger"
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted, OfficeStarted, LedgerShown)
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self._first: FirstShown[BlockCommitted] = FirstShown()
+        self._first_blocks: FirstShown[BlockCommitted] = FirstShown()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A block at one office, or the head an office shows when it starts and at the end."""
+        """Check a committed block, or the head that an office reports when it starts and at the end."""
         if type(event) is BlockCommitted:
-            first = self._first[event.height]
+            first_report = self._first_blocks[event.height]
             self.tally.checks += 1
-            if first is None:
-                self._first.add(event.height, now, event)
-            elif first[1].block != event.block or first[1].state_root != event.state_root:
-                self._differ(now, first, event.block, event)
+            if first_report is None:
+                self._first_blocks.add(event.height, now, event)
+            elif first_report[1].block != event.block or first_report[1].state_root != event.state_root:
+                self._report_mismatch(now, first_report, event.block, event)
         elif isinstance(event, OfficeStarted | LedgerShown):
-            first = self._first[event.height]
-            if first is not None:
+            first_report = self._first_blocks[event.height]
+            if first_report is not None:
                 self.tally.checks += 1
-                if first[1].block != event.head:
-                    self._differ(now, first, event.head, event)
+                if first_report[1].block != event.head:
+                    self._report_mismatch(now, first_report, event.head, event)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _differ(
+    def _report_mismatch(
         self,
         now: Micros,
-        shown: tuple[Micros, BlockCommitted],
+        first_report: tuple[Micros, BlockCommitted],
         block: str,
         event: BlockCommitted | OfficeStarted | LedgerShown,
     ) -> None:
-        at, first = shown
+        first_at, first_commit = first_report
         self.tally.break_(
             now,
-            "same-ledger.fork" if first.block != block else "same-ledger.state",
-            (first.office, event.office),
-            ((at, first), (now, event)),
+            "same-ledger.fork" if first_commit.block != block else "same-ledger.state",
+            (first_commit.office, event.office),
+            ((first_at, first_commit), (now, event)),
             height=event.height,
-            first=first.office,
-            first_block=first.block[:12],
+            first=first_commit.office,
+            first_block=first_commit.block[:12],
             office=event.office,
             block=block[:12],
             at=now,
         )
 
 
-class _Ledger:
-    """What one office has shown of its ledger."""
+class _LedgerState:
+    """What one office has reported of its ledger."""
 
     __slots__ = ("executed", "head", "height", "waiting")
 
@@ -97,7 +97,7 @@ class _Ledger:
 
 
 class NothingLost:
-    """Committed blocks survive crashes until the end of the run, and each entry takes effect once.
+    """Checks that committed blocks survive crashes until the end of the run, and that each entry takes effect once.
 
     An office whose disk lost data may restart with fewer blocks if it enters quarantine; the others then hold them. It
     may refetch lost blocks that no peer had heard of (`LOST_UNHEARD`).
@@ -105,14 +105,14 @@ class NothingLost:
     """
 
     __slots__ = (
-        "_asked",
-        "_effective",
-        "_fell_back",
-        "_final",
+        "_before_quarantine",
+        "_effect_positions",
+        "_final_height",
+        "_final_height_at_query",
+        "_final_reports",
         "_ledgers",
-        "_owed",
+        "_may_restart_lower",
         "_quarantine",
-        "_shown",
         "handlers",
         "tally",
         "watches",
@@ -121,17 +121,18 @@ class NothingLost:
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self._asked: dict[tuple[OfficeId, str], Height] = {}
+        self._final_height_at_query: dict[tuple[OfficeId, str], Height] = {}
         """By query: the greatest height that was final anywhere when it was made."""
-        self._ledgers: defaultdict[OfficeId, _Ledger] = defaultdict(_Ledger)
-        self._effective: dict[str, int] = {}
-        self._final: Height = 0
+        self._ledgers: defaultdict[OfficeId, _LedgerState] = defaultdict(_LedgerState)
+        self._effect_positions: dict[str, int] = {}
+        """The ledger position at which each entry took effect."""
+        self._final_height: Height = 0
         """The greatest height that was made final anywhere."""
-        self._shown: list[tuple[Micros, LedgerShown]] = []
+        self._final_reports: list[tuple[Micros, LedgerShown]] = []
         self._quarantine = Quarantine()
-        self._owed: dict[OfficeId, tuple[Height, str]] = {}
-        """What each office in quarantine had before: height and head."""
-        self._fell_back: set[OfficeId] = set()
+        self._before_quarantine: dict[OfficeId, tuple[Height, str]] = {}
+        """The height and head that each quarantined office had before it lost data."""
+        self._may_restart_lower: set[OfficeId] = set()
         """Offices that are starting from a new store, or from a disk that lost blocks no peer had heard of."""
         self.handlers: Handlers = {
             BlockCommitted: self._on_block,
@@ -146,44 +147,53 @@ class NothingLost:
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """The ledger of one office grew, came back or was shown."""
+        """Pass the event to the handler of its type."""
         self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
         """Check that some office holds every final block. An office that never got a block has not lost it."""
-        held = max((shown.height for _, shown in self._shown), default=self._final)
-        if held < self._final:
-            now, shown = self._shown[-1]
+        highest_height = max((report.height for _, report in self._final_reports), default=self._final_height)
+        if highest_height < self._final_height:
+            now, last_report = self._final_reports[-1]
             self.tally.break_(
                 now,
                 "nothing-lost.gone",
-                tuple(shown.office for _, shown in self._shown),
-                ((now, shown),),
-                held=held,
-                final=self._final,
+                tuple(report.office for _, report in self._final_reports),
+                ((now, last_report),),
+                held=highest_height,
+                final=self._final_height,
             )
 
     def _on_store(self, _now: Micros, event: StoreOpened) -> None:
         self._quarantine.observe(event)
         if event.row in {LOST_UNHEARD, NEW_STORE}:
-            self._fell_back.add(event.office)
+            self._may_restart_lower.add(event.office)
 
     def _on_query(self, _now: Micros, event: CopyAsked) -> None:
-        self._asked[event.office, event.reference] = self._final
+        self._final_height_at_query[event.office, event.reference] = self._final_height
 
     def _on_read(self, now: Micros, event: CopyConfirmed) -> None:
         self.tally.checks += 1
-        office, final = event.office, self._asked.get((event.office, event.reference), 0)
-        held = self._ledgers[office].height
-        if held < final:
+        office = event.office
+        required_height = self._final_height_at_query.get((office, event.reference), 0)
+        height = self._ledgers[office].height
+        if height < required_height:
             self.tally.break_(
-                now, "nothing-lost.old-copy", (office,), ((now, event),), office=office, held=held, final=final, at=now
+                now,
+                "nothing-lost.old-copy",
+                (office,),
+                ((now, event),),
+                office=office,
+                held=height,
+                final=required_height,
+                at=now,
             )
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
         self.tally.checks += 1
-        ledger, key = self._ledgers[office], ""
+        ledger = self._ledgers[office]
+        key = ""
         if height != ledger.height + 1:
             key = "nothing-lost.not-next"
         elif event.previous != ledger.head and ledger.head is not None:
@@ -191,30 +201,38 @@ class NothingLost:
         elif ledger.waiting:
             key = "nothing-lost.not-executed"
         if key:
-            held = ledger.height
-            self.tally.break_(now, key, (office,), ((now, event),), office=office, height=height, held=held, at=now)
-        ledger.height, ledger.head, ledger.waiting = height, event.block, [*event.entries[::-1]]
-        self._final = max(self._final, height)
+            last_height = ledger.height
+            self.tally.break_(
+                now, key, (office,), ((now, event),), office=office, height=height, held=last_height, at=now
+            )
+
+        ledger.height = height
+        ledger.head = event.block
+        ledger.waiting = [*event.entries[::-1]]
+        self._final_height = max(self._final_height, height)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         self.tally.checks += 1
         position = event.height << POSITION_SHIFT | event.index
         ledger = self._ledgers[event.office]
         if position <= ledger.executed:
-            self._entry_violation(now, event, "nothing-lost.executed-again")
+            self._report_entry(now, event, "nothing-lost.executed-again")
         waiting = ledger.waiting
         if waiting is not None and (event.height != ledger.height or not waiting or waiting.pop() != event.entry):
-            self._entry_violation(now, event, "nothing-lost.not-in-block")
+            self._report_entry(now, event, "nothing-lost.not-in-block")
         ledger.executed = position
-        if event.outcome in TAKES_EFFECT and self._effective.setdefault(event.entry, position) != position:
-            self._entry_violation(now, event, "nothing-lost.effect-twice")
+        if event.outcome in TAKES_EFFECT and self._effect_positions.setdefault(event.entry, position) != position:
+            self._report_entry(now, event, "nothing-lost.effect-twice")
 
     def _on_copies(self, now: Micros, event: Copies) -> None:
-        """The checks of `_on_entry` for several entries at once; for each by itself if one of them fails."""
-        ledger, first, count = self._ledgers[event.office], event.originals[0], len(event.originals)
-        position, waiting = first.height << POSITION_SHIFT | first.index, ledger.waiting or []
-        names = [one.entry for one in reversed(event.originals)]
-        if position > ledger.executed and first.height == ledger.height and waiting[-count:] == names:
+        """Run the checks of `_on_entry` on several entries at once. If one fails, repeat them entry by entry."""
+        ledger = self._ledgers[event.office]
+        first_entry = event.originals[0]
+        count = len(event.originals)
+        position = first_entry.height << POSITION_SHIFT | first_entry.index
+        waiting = ledger.waiting or []
+        entry_ids = [original.entry for original in reversed(event.originals)]
+        if position > ledger.executed and first_entry.height == ledger.height and waiting[-count:] == entry_ids:
             del waiting[-count:]
             ledger.executed = position + count - 1
             self.tally.checks += count
@@ -225,41 +243,58 @@ class NothingLost:
     def _on_restart(self, now: Micros, event: OfficeStarted) -> None:
         office = event.office
         ledger = self._ledgers[office]
-        held, head = ledger.height, ledger.head or ""
-        self.tally.checks += held > 0
+        expected_height = ledger.height
+        expected_head = ledger.head or ""
+        self.tally.checks += expected_height > 0
         self._quarantine.observe(event)
-        if office in self._quarantine or office in self._owed:
+
+        if office in self._quarantine or office in self._before_quarantine:
             # It receives the lost blocks again without storing them, so it is checked against its earlier height.
             ledger.executed = -1
-            held, head = self._owed.setdefault(office, (held, head))
-        if office in self._fell_back:
-            self._fell_back.discard(office)
+            expected_height, expected_head = self._before_quarantine.setdefault(
+                office, (expected_height, expected_head)
+            )
+        if office in self._may_restart_lower:
+            self._may_restart_lower.discard(office)
             ledger.executed = -1
-            if event.height < held:
-                held, head = event.height, event.head
+            if event.height < expected_height:
+                expected_height, expected_head = event.height, event.head
+
         if office not in self._quarantine:
-            self._owed.pop(office, None)
-            if event.height < held or (event.height == held > 0 and event.head != head):
-                key = "nothing-lost.shorter" if event.height < held else "nothing-lost.other-head"
+            self._before_quarantine.pop(office, None)
+            if event.height < expected_height or (event.height == expected_height > 0 and event.head != expected_head):
+                key = "nothing-lost.shorter" if event.height < expected_height else "nothing-lost.other-head"
                 self.tally.break_(
-                    now, key, (office,), ((now, event),), office=office, height=event.height, held=held, at=now
+                    now,
+                    key,
+                    (office,),
+                    ((now, event),),
+                    office=office,
+                    height=event.height,
+                    held=expected_height,
+                    at=now,
                 )
-        ledger.height, ledger.head, ledger.waiting = event.height, event.head, []
+
+        ledger.height = event.height
+        ledger.head = event.head
+        ledger.waiting = []
 
     def _on_final_ledger(self, now: Micros, event: LedgerShown) -> None:
-        self._shown.append((now, event))
+        self._final_reports.append((now, event))
         office = event.office
-        held = self._ledgers[office].height
-        self.tally.checks += held > 0
+        expected_height = self._ledgers[office].height
+        self.tally.checks += expected_height > 0
         if office in self._quarantine:
             return
-        if event.height < held or (event.height == held > 0 and event.head != self._ledgers[office].head):
-            key = "nothing-lost.shown-shorter" if event.height < held else "nothing-lost.shown-other"
+        if event.height < expected_height or (
+            event.height == expected_height > 0 and event.head != self._ledgers[office].head
+        ):
+            key = "nothing-lost.shown-shorter" if event.height < expected_height else "nothing-lost.shown-other"
             self.tally.break_(
-                now, key, (office,), ((now, event),), office=office, height=event.height, held=held, at=now
+                now, key, (office,), ((now, event),), office=office, height=event.height, held=expected_height, at=now
             )
 
-    def _entry_violation(self, now: Micros, event: EntryExecuted, key: str) -> None:
+    def _report_entry(self, now: Micros, event: EntryExecuted, key: str) -> None:
         evidence: TimedEvent = (now, event)
         self.tally.break_(
             now,

@@ -27,14 +27,15 @@ Did = TypeVar("Did")
 State = TypeVar("State", bound=Hashable)
 
 Step = Callable[[State, Did], State | None]
-"""The state after this operation; None when it cannot have happened, with this answer, in the state before."""
+"""Returns the state after an operation, or None if the operation's result is impossible in the state before it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Operation(Generic[Did]):
-    """A call and its result. If `answered` is None, the operation may or may not have happened.
+    """A call and its result: `asked` is the time of the call, `answered` that of the return, and `did` what it did.
 
-    `changes` is False for a read. Reads cost the search almost nothing.
+    If `answered` is None, the operation may or may not have happened. `changes` is False for a read. Reads cost the
+    search almost nothing.
     """
 
     asked: Micros
@@ -70,46 +71,52 @@ def linearize(
 ) -> Finding:
     """Find an order for the history of one object that was in the state `start`, or show that there is none.
 
-    Moments that are equal count as overlapping. Time grows with how many operations overlap, not with the length of
-    the history.
+    Equal times count as overlapping. The running time grows with the number of overlapping operations, not with the
+    length of the history.
     """
     search = _Search(history)
-    seen: set[tuple[int, State]] = set()
-    placed: list[int] = []
-    longest: tuple[int, ...] = ()
-    stuck = search.waits_for(0)
-    at, state = _Reached(), start
-    choices = search.choices(at)
-    to_come_back: list[tuple[_Reached, State, list[int]]] = []
-    while not search.is_over(at):
-        if choices:
-            place = choices.pop()
-            after = step(state, history[place].did)
-            if after is None:
-                continue
-            with_it = at.done | 1 << place
-            if (with_it, after) in seen:
-                continue
-            if len(seen) >= most_states:
-                return Undecided(len(seen))
-            seen.add((with_it, after))
-            if not history[place].changes:
-                choices = []
-            to_come_back.append((at, state, choices))
-            placed.append(place)
-            at, state = search.reached(at, with_it), after
-            if len(placed) > len(longest) and not search.is_over(at):
-                longest, stuck = tuple(placed), search.waits_for(at.answered)
-            choices = search.choices(at)
-        elif to_come_back:
-            at, state, choices = to_come_back.pop()
-            placed.pop()
-        else:
-            return OutOfOrder(longest, stuck)
-    return InOrder(tuple(placed))
+    visited: set[tuple[int, State]] = set()
+    order: list[int] = []
+    longest_order: tuple[int, ...] = ()
+    stuck = search.find_next_to_return(0)
+
+    prefix = _Prefix()
+    state = start
+    candidates = search.list_candidates(prefix)
+    backtrack_stack: list[tuple[_Prefix, State, list[int]]] = []
+    while not search.is_complete(prefix):
+        if not candidates:
+            if not backtrack_stack:
+                return OutOfOrder(longest_order, stuck)
+            prefix, state, candidates = backtrack_stack.pop()
+            order.pop()
+            continue
+
+        index = candidates.pop()
+        next_state = step(state, history[index].did)
+        if next_state is None:
+            continue
+        placed_bits = prefix.done | 1 << index
+        if (placed_bits, next_state) in visited:
+            continue
+        if len(visited) >= most_states:
+            return Undecided(len(visited))
+        visited.add((placed_bits, next_state))
+
+        if not history[index].changes:
+            candidates = []  # a read that fits needs no alternatives
+        backtrack_stack.append((prefix, state, candidates))
+        order.append(index)
+        prefix = search.extend(prefix, placed_bits)
+        state = next_state
+        if len(order) > len(longest_order) and not search.is_complete(prefix):
+            longest_order = tuple(order)
+            stuck = search.find_next_to_return(prefix.answered)
+        candidates = search.list_candidates(prefix)
+    return InOrder(tuple(order))
 
 
-class _Reached(Struct, frozen=True):
+class _Prefix(Struct, frozen=True):
     """A prefix of an order: `done` has a bit for each operation in it.
 
     It includes the first `asked` operations by call time and the first `answered` by return time.
@@ -125,39 +132,45 @@ class _Search(Generic[Did]):
 
     def __init__(self, history: Sequence[Operation[Did]]) -> None:
         self._history = history
-        self._asked = sorted(range(len(history)), key=lambda place: (history[place].asked, place))
-        self._answers = sorted((one.answered, place) for place, one in enumerate(history) if one.answered is not None)
-        self._turn = [(one.changes, one.answered is None, one.answered or 0) for one in history]
-        """The order of attempts: reads first, unanswered operations last, since most of those never happened."""
+        self._by_call_time = sorted(range(len(history)), key=lambda index: (history[index].asked, index))
+        self._by_return_time = sorted(
+            (operation.answered, index) for index, operation in enumerate(history) if operation.answered is not None
+        )
+        self._attempt_order = [
+            (operation.changes, operation.answered is None, operation.answered or 0) for operation in history
+        ]
+        """Sort keys: reads first, and operations without a return last, since most of those never happened."""
 
-    def is_over(self, at: _Reached) -> bool:
-        """True when every answered operation is placed."""
-        return at.answered == len(self._answers)
+    def is_complete(self, prefix: _Prefix) -> bool:
+        """Return whether the prefix has every operation that returned."""
+        return prefix.answered == len(self._by_return_time)
 
-    def waits_for(self, answered: int) -> int:
-        """The unplaced operation that returns first; -1 if none returned."""
-        return self._answers[answered][1] if self._answers else -1
+    def find_next_to_return(self, placed_returns: int) -> int:
+        """Return the index of the unplaced operation that returns first, or -1 if no operation returned."""
+        return self._by_return_time[placed_returns][1] if self._by_return_time else -1
 
-    def reached(self, before: _Reached, done: int) -> _Reached:
-        """Extend the prefix by one operation."""
-        asked, answered = before.asked, before.answered
-        while asked < len(self._asked) and done >> self._asked[asked] & 1:
-            asked += 1
-        while answered < len(self._answers) and done >> self._answers[answered][1] & 1:
-            answered += 1
-        return _Reached(done, asked, answered)
+    def extend(self, prefix: _Prefix, placed_bits: int) -> _Prefix:
+        """Extend the prefix by the one operation that `placed_bits` adds."""
+        calls = prefix.asked
+        while calls < len(self._by_call_time) and placed_bits >> self._by_call_time[calls] & 1:
+            calls += 1
+        returns = prefix.answered
+        while returns < len(self._by_return_time) and placed_bits >> self._by_return_time[returns][1] & 1:
+            returns += 1
+        return _Prefix(placed_bits, calls, returns)
 
-    def choices(self, at: _Reached) -> list[int]:
-        """The candidates: operations called before the first unplaced one returned. Try them from the end."""
-        if self.is_over(at):
+    def list_candidates(self, prefix: _Prefix) -> list[int]:
+        """List the unplaced operations that were called before the first unplaced one returned, the best last."""
+        if self.is_complete(prefix):
             return []
+
         history = self._history
-        latest = self._answers[at.answered][0]
-        open_ = []
-        for place in islice(self._asked, at.asked, None):
-            if history[place].asked > latest:
+        first_return_time = self._by_return_time[prefix.answered][0]
+        candidates = []
+        for index in islice(self._by_call_time, prefix.asked, None):
+            if history[index].asked > first_return_time:
                 break
-            if not at.done >> place & 1:
-                open_.append(place)
-        open_.sort(key=self._turn.__getitem__, reverse=True)
-        return open_
+            if not prefix.done >> index & 1:
+                candidates.append(index)
+        candidates.sort(key=self._attempt_order.__getitem__, reverse=True)
+        return candidates

@@ -53,21 +53,21 @@ Question = tuple[OfficeId, str]
 
 
 class RegistersAgreeAfterFaults:
-    """Every running office reaches in time what was committed, and decides what was asked.
+    """Checks that every running office catches up with the committed blocks, and executes its requests, in time.
 
-    `entry_us` is how long blocks need for one entry when many wait (`scenario.capacity`). `forged` are the steps of
-    a thief, who hands an entry in once: no office owes a decision on one that was lost.
+    `entry_us` is the time that blocks need per entry while there is a backlog (`scenario.capacity`). `forged` are the
+    steps of a key thief, who submits an entry only once: no office has to decide one that was lost.
     """
 
     __slots__ = (
-        "_apart", "_asked", "_blocks", "_bound_us", "_decided_at", "_done", "_entry_us", "_faults", "_forged",
-        "_halted", "_heights", "_on_ledger", "_quarantine", "_quiet_since", "_refused", "_stopped", "tally",
+        "_blocks", "_bound_us", "_decided_at", "_entry_heights", "_entry_us", "_executed_at", "_faults", "_forged",
+        "_fork", "_halted", "_heights", "_quarantine", "_quiet_since", "_refused", "_requests", "_stopped", "tally",
     )  # fmt: skip
     name: Final = "registers-agree-after-faults"
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
         EntryExecuted,
-        Copies,  # they tell nothing new here: an office reports its own entries in full
+        Copies,  # ignored: an office reports its own entries in full
         FaultBegan,
         FaultEnded,
         OfficeHalted,
@@ -89,27 +89,32 @@ class RegistersAgreeAfterFaults:
         self._bound_us = bound_us
         self._entry_us = entry_us
         self._decided_at: list[Micros] = []
-        """When each entry was executed first, in order."""
+        """When each entry was first executed, in order."""
         self._faults: dict[str, Micros] = {}
         self._quiet_since: Micros | None = None
         self._heights = Heights()
         self._blocks: dict[Height, BlockCommitted] = {}
-        """The block that was shown first at each height."""
-        self._apart: tuple[BlockCommitted, BlockCommitted] | None = None
-        """The first two that differ at one height."""
+        """The first block reported at each height."""
+        self._fork: tuple[BlockCommitted, BlockCommitted] | None = None
+        """The first two blocks that differ at one height."""
         self._quarantine = Quarantine()
         self._stopped: dict[OfficeId, Micros] = {}
         self._halted: dict[OfficeId, TimedEvent] = {}
-        self._asked: dict[Question, TimedEvent] = {}
-        self._done: defaultdict[OfficeId, dict[str, Micros]] = defaultdict(dict)
-        self._on_ledger: defaultdict[OfficeId, dict[str, Height]] = defaultdict(dict)
-        """Like `_done`, by the office that received the request, then by its reference."""
+        self._requests: dict[Question, TimedEvent] = {}
+        self._executed_at: defaultdict[OfficeId, dict[str, Micros]] = defaultdict(dict)
+        """When the office that received a request executed it: by that office, then by reference."""
+        self._entry_heights: defaultdict[OfficeId, dict[str, Height]] = defaultdict(dict)
+        """The height of each request's entry, keyed like `_executed_at`."""
         self._refused: dict[str, Micros] = {}
         """Refused steps. A thief's refused step need not reach the ledger."""
 
     @property
     def handlers(self) -> Handlers:
-        """Not stored: that cycle would keep the checker's tables in memory while a long run's report is written."""
+        """The handlers of the most frequent events.
+
+        They are not stored: that reference cycle would keep the checker's tables in memory while a long run's report is
+        written.
+        """
         return {EntryExecuted: self._on_entry, BlockCommitted: self._on_block}
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -120,7 +125,7 @@ class RegistersAgreeAfterFaults:
             self._on_block(now, event)
         elif type(event) is Requested:
             if event.verb not in ENTERS_NOTHING:
-                self._asked[event.office, event.request] = (now, event)
+                self._requests[event.office, event.request] = (now, event)
         elif type(event) is StepDecided:
             if event.outcome == "refused":
                 self._refused[event.step] = now
@@ -130,7 +135,7 @@ class RegistersAgreeAfterFaults:
             self._faults.pop(event.fault, None)
             self._quiet_since = now
         elif isinstance(event, SchemaUnread | OfficeUpgraded | Refounded):
-            self._on_setting(now, event)
+            self._on_upgrade_or_refounding(now, event)
         elif type(event) is StoreOpened:
             self._quarantine.observe(event)
             if event.row == NEW_STORE:
@@ -144,32 +149,32 @@ class RegistersAgreeAfterFaults:
         elif type(event) is OfficeHalted:
             self._halted.setdefault(event.office, (now, event))
 
-    def _on_setting(self, now: Micros, event: SchemaUnread | OfficeUpgraded | Refounded) -> None:
-        """An office that is late counts as a fault until its upgrade, and a refounding as the end of one."""
-        late = f"upgrade {event.office}"
+    def _on_upgrade_or_refounding(self, now: Micros, event: SchemaUnread | OfficeUpgraded | Refounded) -> None:
+        """Treat an unreadable schema as a fault until the office upgrades, and a refounding as the end of a fault."""
+        fault_name = f"upgrade {event.office}"
         if type(event) is SchemaUnread:
-            self._faults[late] = now
-        elif type(event) is Refounded or self._faults.pop(late, None) is not None:
+            self._faults[fault_name] = now
+        elif type(event) is Refounded or self._faults.pop(fault_name, None) is not None:
             self._quiet_since = now
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.reason in KEY_FAULTS:
-            return  # its office signs it again; a thief cannot
+            return  # the office will sign it again, which a thief cannot
         if event.office == event.signer:
-            self._done[event.signer].setdefault(event.reference, now)
-        on_ledger = self._on_ledger[event.signer]
-        if event.reference not in on_ledger:
-            on_ledger[event.reference] = event.height
+            self._executed_at[event.signer].setdefault(event.reference, now)
+        entry_heights = self._entry_heights[event.signer]
+        if event.reference not in entry_heights:
+            entry_heights[event.reference] = event.height
             self._decided_at.append(now)
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         self._heights.observe(now, event)
-        first = self._blocks.setdefault(event.height, event)
-        if first.block != event.block and self._apart is None:
-            self._apart = (first, event)
+        first_block = self._blocks.setdefault(event.height, event)
+        if first_block.block != event.block and self._fork is None:
+            self._fork = (first_block, event)
 
     def close(self, end: Micros) -> None:
-        """Judge heights and requests at the bound."""
+        """Check the offices' heights and the requests against their deadlines."""
         tally = self.tally
         since = end - self._bound_us if self._quiet_since is None else self._quiet_since
         if self._faults:
@@ -178,85 +183,112 @@ class RegistersAgreeAfterFaults:
         if since < 0 or since + self._bound_us > end:
             tally.untested = observation_sentence("agree.too-short", since=max(since, 0), end=end, bound=self._bound_us)
             return
-        height = self._heights.greatest_at(since)
-        judged, late = 0, []
-        for question, from_us, until_us in self._to_judge(since, end):
-            judged += 1
-            if self._is_late(question, until_us):
-                late.append((question, from_us, until_us))
-        running = [office for office in self._heights.offices if self._is_serving(office)]
-        tally.checks = len(running) * (height > 0) + judged
+
+        request_count = 0
+        late_requests = []
+        for request, start, deadline in self._list_deadlines(since, end):
+            request_count += 1
+            if self._is_late(request, deadline):
+                late_requests.append((request, start, deadline))
+
+        target_height = self._heights.greatest_at(since)
+        running_offices = [office for office in self._heights.offices if self._is_serving(office)]
+        height_checks = len(running_offices) if target_height > 0 else 0
+        tally.checks = height_checks + request_count
         if not tally.checks:
             tally.untested = observation_sentence("agree.nothing-asked")
             return
+
         key = "agree.without-fault" if self._quiet_since is None else "agree.held"
         tally.held = observation_sentence(key, checks=tally.checks, bound=self._bound_us)
-        bound = since + self._bound_us
-        if self._apart is not None:
-            first, other = self._apart
-            offices = (first.office, other.office)
-            tally.break_(bound, "agree.apart", offices, (), holders=offices, height=first.height)
+        self._check_ledgers(running_offices, target_height, since)
+        for request, start, deadline in late_requests:
+            self._report_late(request, start, deadline, since)
+
+    def _check_ledgers(self, running_offices: list[OfficeId], target_height: Height, since: Micros) -> None:
+        """Report a fork, a halted office, or a running office that did not reach the height in time."""
+        deadline = since + self._bound_us
+        if self._fork is not None:
+            first_block, second_block = self._fork
+            offices = (first_block.office, second_block.office)
+            self.tally.break_(deadline, "agree.apart", offices, (), holders=offices, height=first_block.height)
+
         for office, (at, event) in sorted(self._halted.items()):
-            tally.break_(bound, "agree.halted", (office,), ((at, event),), office=office, halted_at=at)
-        for office in running:
-            held = self._heights.of_office(office, bound)
-            if held < height:
-                tally.break_(
-                    bound,
+            self.tally.break_(deadline, "agree.halted", (office,), ((at, event),), office=office, halted_at=at)
+
+        for office in running_offices:
+            height = self._heights.of_office(office, deadline)
+            if height < target_height:
+                self.tally.break_(
+                    deadline,
                     "agree.behind",
                     (office,),
                     (),
                     office=office,
-                    held=held,
-                    height=height,
+                    held=height,
+                    height=target_height,
                     since=since,
                     bound=self._bound_us,
                 )
-        for question, from_us, until_us in late:
-            record = self._asked[question]
-            due = record[0]
-            key, facts = self._why_undecided(due, since)
-            tally.break_(
-                until_us,
-                key,
-                (question[0],),
-                (record,),
-                office=question[0],
-                request=question[1],
-                due=due,
-                **facts,
-                bound=until_us - from_us,
-            )
 
-    def _why_undecided(self, due: Micros, since: Micros) -> tuple[str, dict[str, object]]:
+    def _report_late(self, request: Question, start: Micros, deadline: Micros, since: Micros) -> None:
+        office, reference = request
+        record = self._requests[request]
+        due, _ = record
+        key, facts = self._explain_undecided(due, since)
+        self.tally.break_(
+            deadline,
+            key,
+            (office,),
+            (record,),
+            office=office,
+            request=reference,
+            due=due,
+            **facts,
+            bound=deadline - start,
+        )
+
+    def _explain_undecided(self, due: Micros, since: Micros) -> tuple[str, dict[str, object]]:
         if self._quarantine.offices:
             return "agree.without-vote", {"since": max(due, since), "silent": self._quarantine.offices}
-        return ("agree.undecided", {"since": since}) if due <= since else ("agree.stalled", {})
+        if due <= since:
+            return "agree.undecided", {"since": since}
+        return "agree.stalled", {}
 
-    def _to_judge(self, since: Micros, end: Micros) -> Iterator[tuple[Question, Micros, Micros]]:
-        """The requests that were executed or whose deadline passed, each with its start time and deadline."""
-        asked_at = sorted(at for at, _ in self._asked.values())
+    def _list_deadlines(self, since: Micros, end: Micros) -> Iterator[tuple[Question, Micros, Micros]]:
+        """Yield the requests that were executed or whose deadline passed, each with its start time and deadline."""
+        due_times = sorted(due for due, _ in self._requests.values())
         numerator, denominator = self._entry_us.as_integer_ratio()
-        for question, (due, _) in self._asked.items():
-            from_us = max(due, since)
-            before = bisect_right(asked_at, due) - 1 - bisect_right(self._decided_at, from_us)
-            queue_us = max(0, before) * numerator // (denominator * SECOND) * SECOND
-            until_us = from_us + self._bound_us + queue_us
-            if until_us - queue_us <= end and (until_us <= end or not self._is_late(question, end)):
-                yield question, from_us, until_us
+        for request, (due, _) in self._requests.items():
+            start = max(due, since)
+            if start + self._bound_us > end:
+                continue
 
-    def _is_late(self, question: Question, bound: Micros) -> bool:
-        """Whether it was not executed by then. An office that got the entry back from its disk has executed it."""
-        office, request = question
+            requests_ahead = bisect_right(due_times, due) - 1 - bisect_right(self._decided_at, start)
+            queue_seconds = max(0, requests_ahead) * numerator // (denominator * SECOND)
+            deadline = start + self._bound_us + queue_seconds * SECOND
+            if deadline <= end or not self._is_late(request, end):
+                yield request, start, deadline
+
+    def _is_late(self, request: Question, deadline: Micros) -> bool:
+        """Return whether the request was not executed by the deadline.
+
+        An office that recovered the entry from its disk counts as having executed it.
+        """
+        office, reference = request
         if office in self._halted or not self._is_serving(office):
             return False
-        done = self._done[office].get(request)
-        if done is not None and done <= bound:
+        executed_at = self._executed_at[office].get(reference)
+        if executed_at is not None and executed_at <= deadline:
             return False
-        height = self._on_ledger[office].get(request)
-        if height is None and (request in self._forged or self._refused.get(request, bound + 1) <= bound):
+
+        height = self._entry_heights[office].get(reference)
+        if height is not None:
+            return self._heights.of_office(office, deadline) < height
+        if reference in self._forged:
             return False
-        return height is None or self._heights.of_office(office, bound) < height
+        refused_at = self._refused.get(reference)
+        return refused_at is None or refused_at > deadline
 
     def _is_serving(self, office: OfficeId) -> bool:
         return office not in self._stopped and office not in self._quarantine

@@ -1,9 +1,10 @@
-"""Checks that the answers to clients about a right are linearizable across offices (R-I13).
+"""Checks that the responses to clients about a right are linearizable across offices (R-I13).
 
-For every right with a read of the latest copy, its writes and reads form a history for `linearizability`. The history
-has no valid order if an office answers from a stale copy, or denies a right that another office confirmed earlier.
+For every right with a read of the latest copy, its writes and reads form a history for `linearizability`. The state of
+a right is the id of its newest entry. The history has no valid order if an office answers from a stale copy, or denies
+a right that another office confirmed earlier.
 
-Not here: the length of the copy (`ledgers`), and ownership (`title`).
+`ledgers` checks the length of the copy, and `title` checks ownership.
 """
 
 from collections.abc import Callable, Iterable
@@ -19,17 +20,21 @@ from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
 
 NO_RIGHT: Final = ""
-"""The newest entry of a right that is not on the ledger."""
+"""The state of a right that is not on the ledger."""
 
-_SHOWS: Final[dict[str, Callable[[str], bool]]] = {
+_STATE_TEST_BY_REFUSAL: Final[dict[str, Callable[[str], bool]]] = {
     "unknown-right": lambda newest: newest == NO_RIGHT,
     "right-exists": lambda newest: newest != NO_RIGHT,
 }
-"""Refusals that tell the client whether the right was on the ledger."""
+"""The refusals that reveal whether the right was on the ledger, each with a test of the state that it implies."""
 
 
 class _Write(Struct):
-    """One entry on the ledger. `answered` None: its own office has not executed it."""
+    """One entry on the ledger.
+
+    `shown` is its first execution, `asked` the time of its request, and `answered` the time at which its own office
+    executed it (None: never). `imports` are the queried rights that it imported.
+    """
 
     shown: TimedEvent
     asked: Micros
@@ -38,7 +43,7 @@ class _Write(Struct):
 
 
 class _Reply(Struct, frozen=True):
-    """A reply to a client: a request took effect, was refused for this reason, or this entry is the newest."""
+    """A response to a client: the entry that took effect, the reason for a refusal, or the newest entry read."""
 
     record: TimedEvent
     takes_effect: str = ""
@@ -47,67 +52,70 @@ class _Reply(Struct, frozen=True):
 
 
 class OneOrder:
-    """Keeps histories only for `rights`, those that the scenario queries."""
+    """Checks linearizability for `rights`, those that the scenario queries. It keeps no history for others."""
 
-    __slots__ = ("_asked", "_reads", "_rights", "_writes", "tally")
+    __slots__ = ("_reads", "_requested_at", "_rights", "_writes", "tally")
     name: Final = "one-order"
     watches: Final[tuple[type[Event], ...]] = (Requested, EntryExecuted, RightRead)
 
     def __init__(self, rights: Iterable[str]) -> None:
         self.tally = CheckCount()
-        # A part that was split off is named after its right: `mark/2`.
+        # A division is named after its parent right: `mark/2`.
         self._rights = frozenset(right.partition("/")[0] for right in rights)
-        self._asked: dict[str, Micros] = {}
+        self._requested_at: dict[str, Micros] = {}
         self._writes: dict[str, _Write] = {}
         self._reads: dict[str, list[Operation[_Reply]]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Record a request, an executed entry or an answer."""
+        """Record a request, an executed entry or a read."""
         if type(event) is RightRead:
-            asked = self._asked[event.step]
-            told = _Reply((now, event), read=event.newest_entry)
-            self._reads.setdefault(event.right, []).append(Operation(asked, now, told, changes=False))
+            requested_at = self._requested_at[event.step]
+            reply = _Reply((now, event), read=event.newest_entry)
+            self._reads.setdefault(event.right, []).append(Operation(requested_at, now, reply, changes=False))
             return
+
         assert type(event) is EntryExecuted or type(event) is Requested
-        if event.right.partition("/")[0] not in self._rights and not (self._rights and event.verb == IMPORT):
+        is_queried_right = event.right.partition("/")[0] in self._rights
+        may_import_queried_right = self._rights and event.verb == IMPORT
+        if not is_queried_right and not may_import_queried_right:
             return
         if type(event) is Requested:
-            self._asked.setdefault(event.request, now)
+            self._requested_at.setdefault(event.request, now)
         elif type(event) is EntryExecuted and event.outcome != "repeated":
-            self._executed(now, event)
+            self._on_entry(now, event)
 
     def close(self, end: Micros) -> None:
-        """Look for an order, right by right."""
+        """Search for a valid order of each right's history."""
         self.tally.checks = 0
         self.tally.untested = observation_sentence("one-order.nobody-asked")
         for right, reads in self._reads.items():
-            named = {read.did.read for read in reads}
+            entries_read = {read.did.read for read in reads}
             writes = [
-                _operation(write)
+                _build_operation(write)
                 for entry, write in self._writes.items()
-                if entry in named or _right_of(write.shown) == right or right in write.imports
+                if entry in entries_read or _get_right(write.shown) == right or right in write.imports
             ]
             history = [*writes, *reads]
-            found = linearize(history, _after, NO_RIGHT)
-            if isinstance(found, OutOfOrder):
-                self._breaks(right, history, found)
-            elif not isinstance(found, InOrder):
+            result = linearize(history, _apply_reply, NO_RIGHT)
+            if isinstance(result, OutOfOrder):
+                self._report(right, history, result)
+            elif not isinstance(result, InOrder):
                 self.tally.checks = 0
-                self.tally.untested = observation_sentence("one-order.too-much", right=right, states=found.states)
+                self.tally.untested = observation_sentence("one-order.too-much", right=right, states=result.states)
                 return
             self.tally.checks += len(reads)
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         write = self._writes.get(event.entry)
         if write is None:
             # Offices answer extensions without a request, so the call time is unknown.
-            write = self._writes[event.entry] = _Write((now, event), self._asked.get(event.reference, 0))
+            write = self._writes[event.entry] = _Write((now, event), self._requested_at.get(event.reference, 0))
             write.imports = self._rights.intersection(holding.right for holding in imported_by(event))
         if event.office == event.signer and write.answered is None:
             write.answered = now
 
-    def _breaks(self, right: str, history: list[Operation[_Reply]], found: OutOfOrder) -> None:
-        stuck = history[found.stuck]
+    def _report(self, right: str, history: list[Operation[_Reply]], result: OutOfOrder) -> None:
+        stuck = history[result.stuck]
         _, event = stuck.did.record
         assert isinstance(event, RightRead | EntryExecuted)
         at = stuck.answered or 0
@@ -123,33 +131,34 @@ class OneOrder:
         )
 
 
-def _right_of(shown: TimedEvent) -> str:
-    _, event = shown
+def _get_right(record: TimedEvent) -> str:
+    _, event = record
     assert isinstance(event, EntryExecuted)
     return event.right
 
 
-def _operation(write: _Write) -> Operation[_Reply]:
-    told = _reply(write.shown)
-    return Operation(write.asked, write.answered, told, changes=not told.refused)
+def _build_operation(write: _Write) -> Operation[_Reply]:
+    reply = _build_reply(write.shown)
+    return Operation(write.asked, write.answered, reply, changes=not reply.refused)
 
 
-def _reply(shown: TimedEvent) -> _Reply:
-    _, event = shown
+def _build_reply(record: TimedEvent) -> _Reply:
+    _, event = record
     assert isinstance(event, EntryExecuted)
     if event.outcome in TAKES_EFFECT:
-        return _Reply(shown, takes_effect=event.entry)
-    return _Reply(shown, refused=event.reason)
+        return _Reply(record, takes_effect=event.entry)
+    return _Reply(record, refused=event.reason)
 
 
-def _after(newest: str, told: _Reply) -> str | None:
-    """The right's newest entry after this reply; None if the reply is impossible in this state."""
-    if told.read is not None:
-        return newest if told.read == newest else None
-    if told.refused:
-        return newest if _SHOWS.get(told.refused, _in_any_state)(newest) else None
-    return told.takes_effect
+def _apply_reply(newest_entry: str, reply: _Reply) -> str | None:
+    """Return the right's newest entry after this reply, or None if the reply is impossible in this state."""
+    if reply.read is not None:
+        return newest_entry if reply.read == newest_entry else None
+    if reply.refused:
+        is_possible = _STATE_TEST_BY_REFUSAL.get(reply.refused, _is_always_possible)
+        return newest_entry if is_possible(newest_entry) else None
+    return reply.takes_effect
 
 
-def _in_any_state(_newest: str) -> bool:
+def _is_always_possible(_newest: str) -> bool:
     return True

@@ -1,6 +1,6 @@
 """Checks that every entry is signed by the office that submitted it, and that every honest certificate verifies.
 
-Not here: signing authority inside an office, and ended keys (`ended_keys`).
+Not checked here: signing authority inside an office, and keys that were replaced or revoked (`ended_keys`).
 """
 
 from collections import defaultdict
@@ -39,10 +39,10 @@ from ipchain.trace import (
 
 
 class SignedByItsOffice:
-    """The entry is the digest of its body, its office signed it, and it wrote only that office's register.
+    """Checks that an entry's id is its body's digest, and that its office signed it and wrote only its own register.
 
-    A court writes the register that `courts` binds to it: to freeze and unfreeze, or with `orders_any` (the edition
-    2027-01) for any act on a right. A packet or its answer writes the register that it names.
+    A court writes the register that `courts` binds it to: to freeze and unfreeze or, with `orders_any` (the edition
+    2027-01), for any act on a right. A packet or its acknowledgement writes the register that it names.
     Each pair of body and signature is verified once; executions of the same pair elsewhere are compared with it.
     """
 
@@ -61,25 +61,29 @@ class SignedByItsOffice:
         self._verified: dict[str, EntryExecuted] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One entry executed at one office."""
+        """Check one entry that one office executed."""
         assert isinstance(event, EntryExecuted)
         self.tally.checks += 1
-        known = self._verified.get(event.entry)
-        same = (
-            known is not None
-            and known.signer == event.signer
-            and known.signature == event.signature
-            and known.body == event.body
-            and known.reference == event.reference
-            and known.verb == event.verb
+        verified_entry = self._verified.get(event.entry)
+        is_already_verified = (
+            verified_entry is not None
+            and verified_entry.signer == event.signer
+            and verified_entry.signature == event.signature
+            and verified_entry.body == event.body
+            and verified_entry.reference == event.reference
+            and verified_entry.verb == event.verb
         )
-        broken = "" if same else self._why_not_signed(event)
-        if not broken and event.changed not in ((), (event.signer,)) and not self._may_write_another(event):
-            broken = "signed.foreign-register"
-        if broken:
+        violation_key = "" if is_already_verified else self._check_signature(event)
+        if (
+            not violation_key
+            and event.changed not in ((), (event.signer,))
+            and not self._may_write_other_register(event)
+        ):
+            violation_key = "signed.foreign-register"
+        if violation_key:
             self.tally.break_(
                 now,
-                broken,
+                violation_key,
                 (event.office,),
                 ((now, event),),
                 office=event.office,
@@ -88,27 +92,35 @@ class SignedByItsOffice:
                 changed=event.changed,
                 at=now,
             )
-        elif not same:
+        elif not is_already_verified:
             self._verified[event.entry] = event
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _may_write_another(self, event: EntryExecuted) -> bool:
-        if event.verb in {"freeze", "unfreeze"} or self._is_order(event):
+    def _may_write_other_register(self, event: EntryExecuted) -> bool:
+        if event.verb in {"freeze", "unfreeze"} or self._is_court_order(event):
             return event.changed == (self._courts.get(event.signer),)
         if event.verb in {"take", "open"}:
             packet = packet_in(event.body)
-            is_own = packet is not None and event.verb == "open" and event.changed == (packet.from_office,)
-            return is_own or (packet is not None and event.changed == (packet.to_office,))
+            if packet is None:
+                return False
+            if event.verb == "open" and event.changed == (packet.from_office,):
+                return True
+            return event.changed == (packet.to_office,)
         return event.verb in {"settle", "release"} and len(event.changed) == 1
 
-    def _is_order(self, event: EntryExecuted) -> bool:
-        """True for an act on a right that a court signed. A dealing must say that it is ordered."""
-        action = asked_for(event.body) if self._orders_any and event.signer in self._courts else None
-        return action is not None and not isinstance(action, Register | Import) and getattr(action, "ordered", True)
+    def _is_court_order(self, event: EntryExecuted) -> bool:
+        """Return whether a court signed this act on an existing right. A dealing must state that it is ordered."""
+        if not self._orders_any or event.signer not in self._courts:
+            return False
+        action = asked_for(event.body)
+        if action is None or isinstance(action, Register | Import):
+            return False
+        return getattr(action, "ordered", True)
 
-    def _why_not_signed(self, event: EntryExecuted) -> str:
+    def _check_signature(self, event: EntryExecuted) -> str:
+        """Return the sentence key of what is wrong with the entry's digest or signature, or an empty string."""
         if sha256(event.body).hexdigest() != event.entry:
             return "signed.other-body"
         entry = SignedTransaction(event.body, event.signature)
@@ -126,26 +138,31 @@ class SignedByItsOffice:
 
 
 class CertificatesVerify:
-    """An issued certificate verifies at every office that checks it; any other does not.
+    """Checks that an issued certificate verifies at every office that checks it, and that no other certificate does.
 
-    `certificate_of` maps each verifying step to the issuing step. If the issuer has changed its key since, either
-    result is allowed. So it is if the vouchers are found wanting after members or their keys have changed, or a
-    signature is refused by an office whose ledger lacks a change of keys, or a proof by one that lacks a change of
-    members, or if a refounding lies between the issue and the check. An issuer that is no member may be
-    unknown, and one that has yet to learn of its own new key signs with the old one.
-    `of_liars` are the steps in which a dishonest office issues; checkers do not see its events.
+    `certificate_of` maps each verifying step to the issuing step. `byzantine_steps` are the steps in which a Byzantine
+    office issues; checkers do not see its events.
+
+    Either result is allowed if:
+
+    - the issuer has changed its key since, or signed with its old key because it had not yet learnt of the new one
+    - a refounding lies between the issue and the check
+    - the vouching signatures are rejected after members or their keys have changed
+    - a signature is rejected by an office whose ledger lacks a key change
+    - a proof is rejected by an office whose ledger lacks a change of members
+    - the issuer is reported as unknown, and is not a member
     """
 
     __slots__ = (
+        "_block_entries",
         "_certificate_of",
+        "_exempt_steps",
         "_issued",
         "_issued_on",
-        "_keys",
+        "_key_changes",
         "_ledgers",
-        "_loose",
-        "_members",
-        "_on_ledger",
-        "_outside",
+        "_member_changes",
+        "_non_members",
         "_vouchers_changed",
         "tally",
     )
@@ -160,46 +177,50 @@ class CertificatesVerify:
     )
 
     def __init__(
-        self, certificate_of: Mapping[str, str], of_liars: Collection[str] = (), observers: Collection[str] = ()
+        self, certificate_of: Mapping[str, str], byzantine_steps: Collection[str] = (), observers: Collection[str] = ()
     ) -> None:
         self.tally = CheckCount()
         self._certificate_of = certificate_of
         self._issued: dict[str, tuple[Micros, CertificateIssued]] = {}
         self._ledgers: dict[OfficeId, str] = {}
-        """The refounding that each office has followed last; `_issued_on` has that of each issuer at the time."""
+        """The last refounding that each office has followed. `_issued_on` has the issuer's, by issuing step."""
         self._issued_on: dict[str, str | None] = {}
-        self._loose = set(of_liars)
-        self._outside = set(observers)
+        self._exempt_steps = set(byzantine_steps)
+        self._non_members = set(observers)
         self._vouchers_changed = False
-        self._keys: dict[tuple[OfficeId, int], set[OfficeId]] = {}
+        self._key_changes: dict[tuple[OfficeId, int], set[OfficeId]] = {}
         """For each change of an event key, by owner and height: the offices that know of it."""
-        self._on_ledger: defaultdict[OfficeId, list[tuple[str, ...]]] = defaultdict(list)
-        """The entries of each block, by office and height; none where the office has shown no block."""
-        self._members: dict[int, set[OfficeId]] = {}
-        """The same for each change of members, by height."""
+        self._block_entries: defaultdict[OfficeId, list[tuple[str, ...]]] = defaultdict(list)
+        """The entries of each block, by office and height. Empty where the office has reported no block."""
+        self._member_changes: dict[int, set[OfficeId]] = {}
+        """For each change of members, by height: the offices that know of it."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A certificate was issued or checked; blocks are remembered to know what can be certified."""
+        """Check a certificate that is issued or verified, or track blocks, keys and members."""
         if type(event) is BlockCommitted:
             if event.entries:
-                ledger = self._on_ledger[event.office]
+                ledger = self._block_entries[event.office]
                 while len(ledger) <= event.height:
                     ledger.append(())
                 ledger[event.height] = event.entries
         elif type(event) is CertificateIssued:
-            self._issues(now, event)
+            self._on_issued(now, event)
         elif type(event) is CertificateChecked:
-            self._checks(now, event)
+            self._on_checked(now, event)
         elif type(event) is Refounded:
             self._ledgers[event.office] = event.step
         elif type(event) is KeyChanged and event.role == KeyRole.EVENT.value:
-            self._keys.setdefault((event.owner, event.height), set()).add(event.office)
-            self._loose.update(step for step, (_, one) in self._issued.items() if one.office == event.owner)
+            self._key_changes.setdefault((event.owner, event.height), set()).add(event.office)
+            self._exempt_steps.update(
+                step for step, (_, certificate) in self._issued.items() if certificate.office == event.owner
+            )
             self._vouchers_changed = True
         elif type(event) is DecisionEnacted and event.kind in {"admit-office", "expel-office"}:
-            self._members.setdefault(event.height, set()).add(event.office)
-            if not event.obstacle:
-                (self._outside.add if event.kind == "expel-office" else self._outside.discard)(event.concerns)
+            self._member_changes.setdefault(event.height, set()).add(event.office)
+            if not event.obstacle and event.kind == "expel-office":
+                self._non_members.add(event.concerns)
+            elif not event.obstacle:
+                self._non_members.discard(event.concerns)
             self._vouchers_changed = True
 
     def close(self, end: Micros) -> None:
@@ -208,11 +229,15 @@ class CertificatesVerify:
             "certificates.none-checked" if self._issued else "certificates.none-issued"
         )
 
-    def _issues(self, now: Micros, event: CertificateIssued) -> None:
-        self._issued[event.step], self._issued_on[event.step] = (now, event), self._ledgers.get(event.office)
-        if any(owner == event.office and owner not in known for (owner, _), known in self._keys.items()):
-            self._loose.add(event.step)
-        ledger = self._on_ledger[event.office]
+    def _on_issued(self, now: Micros, event: CertificateIssued) -> None:
+        """Record the certificate, and check that its entry is in the issuer's block at that height."""
+        self._issued[event.step] = (now, event)
+        self._issued_on[event.step] = self._ledgers.get(event.office)
+        for (owner, _), informed_offices in self._key_changes.items():
+            if owner == event.office and owner not in informed_offices:
+                self._exempt_steps.add(event.step)
+
+        ledger = self._block_entries[event.office]
         entries = ledger[event.height] if 0 <= event.height < len(ledger) else ()
         if entries and event.entry not in entries:
             self.tally.break_(
@@ -225,32 +250,40 @@ class CertificatesVerify:
                 height=event.height,
             )
 
-    def _checks(self, now: Micros, event: CertificateChecked) -> None:
-        step, ledger = self._certificate_of.get(event.step, ""), self._ledgers.get(event.office)
-        if step in self._loose or self._issued_on.get(step, ledger) != ledger:
+    def _on_checked(self, now: Micros, event: CertificateChecked) -> None:
+        issuing_step = self._certificate_of.get(event.step, "")
+        if self._is_either_result_allowed(issuing_step, event):
             return
-        if self._vouchers_changed and event.reason in {NOT_PROVEN, VOUCHER_WRONG}:
-            return
-        is_behind = any(event.office not in known for known in self._keys.values())
-        if is_behind and event.reason in {ISSUER_NOT_SIGNED, ENTRY_NOT_SIGNED}:
-            return
-        lacks_members = any(event.office not in known for known in self._members.values())
-        if lacks_members and event.reason in {NOT_DECIDED, ISSUER_UNKNOWN}:
-            return
-        issued = self._issued.get(step)
-        if issued and issued[1].office in self._outside and event.reason == ISSUER_UNKNOWN:
-            return
+
         self.tally.checks += 1
+        issued = self._issued.get(issuing_step)
         if event.valid == (issued is not None):
             return
-        refused = "certificates.other-ledger" if event.reason == OTHER_LEDGER else "certificates.invalid"
+
+        if event.valid:
+            key = "certificates.from-nowhere"
+        elif event.reason == OTHER_LEDGER:
+            key = "certificates.other-ledger"
+        else:
+            key = "certificates.invalid"
+        evidence = ((now, event),) if issued is None else (issued, (now, event))
         self.tally.break_(
-            now,
-            "certificates.from-nowhere" if event.valid else refused,
-            (event.office,),
-            ((now, event),) if issued is None else (issued, (now, event)),
-            office=event.office,
-            step=event.step,
-            reason=event.reason,
-            at=now,
+            now, key, (event.office,), evidence, office=event.office, step=event.step, reason=event.reason, at=now
         )
+
+    def _is_either_result_allowed(self, issuing_step: str, event: CertificateChecked) -> bool:
+        ledger = self._ledgers.get(event.office)
+        if issuing_step in self._exempt_steps or self._issued_on.get(issuing_step, ledger) != ledger:
+            return True
+        if self._vouchers_changed and event.reason in {NOT_PROVEN, VOUCHER_WRONG}:
+            return True
+
+        lacks_key_change = any(event.office not in offices for offices in self._key_changes.values())
+        if lacks_key_change and event.reason in {ISSUER_NOT_SIGNED, ENTRY_NOT_SIGNED}:
+            return True
+        lacks_member_change = any(event.office not in offices for offices in self._member_changes.values())
+        if lacks_member_change and event.reason in {NOT_DECIDED, ISSUER_UNKNOWN}:
+            return True
+
+        issued = self._issued.get(issuing_step)
+        return issued is not None and issued[1].office in self._non_members and event.reason == ISSUER_UNKNOWN
