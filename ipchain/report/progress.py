@@ -1,7 +1,7 @@
-"""Progress of a run: a bar on a terminal, otherwise lines at growing intervals.
+"""Show the progress of a run: as a bar on a terminal, and otherwise as lines at growing intervals.
 
 To keep CI logs short, lines come after 1, 2, 4, 8, ... times the first pause, and then once a minute. A short run
-prints none. The idea of growing intervals is Shadow's.
+prints none. The idea of growing intervals comes from the Shadow simulator.
 """
 
 import time
@@ -18,27 +18,30 @@ from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
-_LONGEST_SILENCE_US: Final = MINUTE
+_MAX_PAUSE_US: Final = MINUTE
 
 Standing = TypeVar("Standing")
 
 
 def periodic_lines(
-    stream: TextIO, name: str, told: Callable[[Standing, Micros], str], *, first_us: Micros
+    stream: TextIO, name: str, describe: Callable[[Standing, Micros], str], *, first_us: Micros
 ) -> Callable[[Standing], None]:
-    """A callback for updates that prints a line when one is due. `told` formats the update and the elapsed time."""
-    begun_ns = time.monotonic_ns()
+    """Build a callback for updates that prints a line whenever one is due, for the first time after `first_us`.
+
+    `describe` formats an update and the elapsed time.
+    """
+    started_ns = time.monotonic_ns()
     due_us = pause_us = first_us
 
-    def on_progress(standing: Standing) -> None:
+    def on_progress(update: Standing) -> None:
         nonlocal due_us, pause_us
-        elapsed_us = (time.monotonic_ns() - begun_ns) // 1000
+        elapsed_us = (time.monotonic_ns() - started_ns) // 1000
         if elapsed_us < due_us:
             return
-        stream.write(f"  {name}  {told(standing, elapsed_us)}\n")
+        stream.write(f"  {name}  {describe(update, elapsed_us)}\n")
         stream.flush()
         due_us = elapsed_us + pause_us
-        pause_us = min(2 * pause_us, _LONGEST_SILENCE_US)
+        pause_us = min(2 * pause_us, _MAX_PAUSE_US)
 
     return on_progress
 
@@ -47,31 +50,29 @@ def periodic_lines(
 def redrawn_bar(
     stream: TextIO,
     name: str,
-    told: Callable[[Standing, Micros], str],
-    done_of: Callable[[Standing], tuple[int, int]],
+    describe: Callable[[Standing, Micros], str],
+    get_done_and_total: Callable[[Standing], tuple[int, int]],
     *,
     per_s: int,
 ) -> Iterator[Callable[[Standing], None]]:
-    """A bar that is redrawn in place and gone afterwards. `done_of` gives the part that is done, and the whole."""
+    """Show a bar that is redrawn `per_s` times a second and erased at the end. Yield the callback for updates."""
     from rich import progress as rich_progress  # noqa: PLC0415 - costs 0.1 s, which a pipe does not need
     from rich.console import Console  # noqa: PLC0415 - the same
 
-    begun_ns = time.monotonic_ns()
+    started_ns = time.monotonic_ns()
     columns = (
         rich_progress.TextColumn("  {task.description}", markup=False),
         rich_progress.BarColumn(),
-        rich_progress.TextColumn("{task.fields[told]}", markup=False),
+        rich_progress.TextColumn("{task.fields[status]}", markup=False),
     )
-    with rich_progress.Progress(
-        *columns, console=Console(file=stream), transient=True, refresh_per_second=per_s
-    ) as shown:
-        task = shown.add_task(name, total=None, told="")
+    console = Console(file=stream)
+    with rich_progress.Progress(*columns, console=console, transient=True, refresh_per_second=per_s) as display:
+        task = display.add_task(name, total=None, status="")
 
-        def on_progress(standing: Standing) -> None:
-            done, whole = done_of(standing)
-            shown.update(
-                task, completed=done, total=whole, told=told(standing, (time.monotonic_ns() - begun_ns) // 1000)
-            )
+        def on_progress(update: Standing) -> None:
+            done, total = get_done_and_total(update)
+            elapsed_us = (time.monotonic_ns() - started_ns) // 1000
+            display.update(task, completed=done, total=total, status=describe(update, elapsed_us))
 
         yield on_progress
 
@@ -81,7 +82,7 @@ OnProgress = Callable[[Progress], None]
 
 
 class RunDisplay(NamedTuple):
-    """What shows one run. Only the display of a live run observes events."""
+    """The callbacks that display one run. Only the display of a live run observes events."""
 
     on_progress: OnProgress
     observer: Observer | None = None
@@ -92,7 +93,7 @@ def silence(_progress: Progress) -> None:
 
 
 def bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
-    """The bar of a run."""
+    """Show a run's progress bar for the duration of a `with` block."""
     return redrawn_bar(
         stream, name, describe_progress, lambda progress: (progress.now_us, progress.duration_us), per_s=10
     )
@@ -100,7 +101,7 @@ def bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
 
 @contextmanager
 def plain_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[OnProgress]:
-    """A line after `first_us`, and then ever more rarely."""
+    """Print a run's progress as a line after `first_us`, and then at growing intervals."""
     yield periodic_lines(stream, name, describe_progress, first_us=first_us)
 
 
@@ -108,12 +109,15 @@ def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
     """Format the progress line of a run."""
     if progress.is_over:
         return f"writing the report · {wall(elapsed_us)}"
-    faults = format_count(progress.faults_begun, "fault")
-    entries = format_count(progress.entries_final, "entry", "entries")
-    how = "live" if progress.is_live else "simulated"
-    late = " · " + say("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
-    left = " · " + say("progress-left", left=rough_time(progress.left_us)) if progress.left_us else ""
-    return (
-        f"{format_run_time(progress.now_us)} of {format_run_time(progress.duration_us)} {how} · {wall(elapsed_us)}{left} · "
-        f"{entries} final · {faults}{late}"
-    )
+
+    now = format_run_time(progress.now_us)
+    duration = format_run_time(progress.duration_us)
+    run_mode = "live" if progress.is_live else "simulated"
+    fields = [f"{now} of {duration} {run_mode}", wall(elapsed_us)]
+    if progress.left_us:
+        fields.append(say("progress-left", left=rough_time(progress.left_us)))
+    fields.append(f"{format_count(progress.entries_final, 'entry', 'entries')} final")
+    fields.append(format_count(progress.faults_begun, "fault"))
+    if progress.late_us:
+        fields.append(say("progress-late", late=wall(progress.late_us)))
+    return " · ".join(fields)

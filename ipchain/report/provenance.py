@@ -1,6 +1,7 @@
-"""`provenance.json`: where, when and with what a run was made. The one file of a run that holds clock times.
+"""Write `provenance.json`: where, when and with what software a run was made. Format the command that repeats a run.
 
-It also lists the SHA-256 of every other file of the folder, so that a copy can be compared with the original.
+It is the only file of a run with wall-clock times. It also lists the SHA-256 of every other file in the folder, so that
+a copy can be compared with the original.
 """
 
 import hashlib
@@ -36,14 +37,16 @@ class Invocation(Struct, frozen=True):
 
 
 class Stopwatch:
-    """Dates and times an invocation that begins now."""
+    """Measures the start time and duration of an invocation that begins now."""
 
     def __init__(self) -> None:
-        self._began_at, self._began_ns = datetime.now(UTC), monotonic_ns()
+        self._began_at = datetime.now(UTC)
+        self._began_ns = monotonic_ns()
 
     def invocation(self, *command: str) -> Invocation:
-        """This command, with the time that it has taken so far."""
-        return Invocation(command, self._began_at, (monotonic_ns() - self._began_ns) // 1000)
+        """Describe the invocation of this command, with the time that it has taken so far."""
+        elapsed_us = (monotonic_ns() - self._began_ns) // 1000
+        return Invocation(command, self._began_at, elapsed_us)
 
 
 class Provenance(Struct, frozen=True, kw_only=True):
@@ -69,29 +72,29 @@ class Provenance(Struct, frozen=True, kw_only=True):
 
 
 def with_provenance(files: Contents, invocation: Invocation, scenario: Scenario, trace_sha256: str) -> Contents:
-    """The files, and last `provenance.json` with their hashes, taken while they were written."""
+    """Yield the files, then `provenance.json` with their hashes, which are computed while the files are written."""
     hashes: dict[str, str] = {}
 
-    def hashed(name: str, pieces: Iterable[bytes]) -> Iterator[bytes]:
-        whole = hashlib.sha256()
-        for piece in pieces:
-            whole.update(piece)
-            yield piece
-        hashes[name] = whole.hexdigest()
+    def hash_while_streaming(name: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
+        hasher = hashlib.sha256()
+        for chunk in chunks:
+            hasher.update(chunk)
+            yield chunk
+        hashes[name] = hasher.hexdigest()
 
-    for name, pieces in files:
-        yield name, hashed(name, pieces)
-    made = provenance(
+    for name, chunks in files:
+        yield name, hash_while_streaming(name, chunks)
+    content = provenance(
         invocation, scenario_path=scenario.path, seed=scenario.seed, trace_sha256=trace_sha256, files_sha256=hashes
     )
-    yield PROVENANCE, (made,)
+    yield PROVENANCE, (content,)
 
 
 def provenance(
     invocation: Invocation, *, scenario_path: str, seed: int, trace_sha256: str, files_sha256: Mapping[str, str]
 ) -> bytes:
-    """The bytes of provenance.json."""
-    made = Provenance(
+    """Encode the content of `provenance.json`."""
+    record = Provenance(
         schema=FORMAT,
         ipchain=VERSION,
         commit=commit(),
@@ -100,7 +103,7 @@ def provenance(
         platform=platform.platform(),
         processors=os.cpu_count() or 1,
         dependencies=dependencies(),
-        command=tuple(word.encode(errors="backslashreplace").decode() for word in invocation.command),
+        command=tuple(argument.encode(errors="backslashreplace").decode() for argument in invocation.command),
         scenario_path=scenario_path,
         seed=seed,
         trace_sha256=trace_sha256,
@@ -109,7 +112,7 @@ def provenance(
         took_us=invocation.took_us,
         files_sha256=dict(files_sha256),
     )
-    return as_json(made)
+    return as_json(record)
 
 
 def reproduce(
@@ -124,33 +127,34 @@ def reproduce(
     speed: str = "1",
     has_code: bool = False,
 ) -> str:
-    """The one command that makes this run and its verdict again. `scenario` is a path or a shipped name.
+    """Format the command that reproduces a run and its verdict. `scenario` is a path or the name of a shipped scenario.
 
-    A run of a comparison is made again by naming its cell. A live one is played again, and is never quite the same.
+    `cell` selects one run of a comparison. A live run can be repeated, but never with exactly the same result.
     """
-    words = ["ipchain", "run", scenario, "--seed", str(seed)]
+    arguments = ["ipchain", "run", scenario, "--seed", str(seed)]
     for axis, variant in cell.items():
-        words += ["--where", f"{axis}={variant}"]
+        arguments += ["--where", f"{axis}={variant}"]
     for override in overrides:
-        words += ["--set", override]
+        arguments += ["--set", override]
     if signatures != "ideal":
-        words += ["--signatures", signatures]
+        arguments += ["--signatures", signatures]
     if strict:
-        words.append("--strict")
+        arguments.append("--strict")
     if transport != "simulated":
-        words += ["--transport", transport]
+        arguments += ["--transport", transport]
     if speed != "1":
-        words += ["--speed", speed]
+        arguments += ["--speed", speed]
     if has_code:
-        words.append("--allow-code")
-    return shlex.join(words)
+        arguments.append("--allow-code")
+    return shlex.join(arguments)
 
 
 def reproduce_run(summary: Summary, scenario: str) -> str:
-    """The command that makes the run of this summary again."""
+    """Format the command that reproduces the run of this summary."""
     origin = summary.made_from
     if is_stored_run(Path(scenario)) or is_archive(Path(scenario)):
-        return shlex.join(("ipchain", "run", scenario)) + " --allow-code" * origin.has_code
+        command = shlex.join(("ipchain", "run", scenario))
+        return f"{command} --allow-code" if origin.has_code else command
     return reproduce(
         scenario,
         origin.seed,

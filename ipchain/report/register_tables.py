@@ -1,4 +1,4 @@
-"""The registers as tables: rights, licences, other interests and duties. Days are written as 2026-01-31."""
+"""Export the registers as tables: rights, licences, other interests and duties. Dates are written as 2026-01-31."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -6,14 +6,15 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.report.tables import Column, Table, Value
+from ipchain.rights.accounts import Account
 from ipchain.rights.extracts import Earlier, Extract
 
-_PLACE: Final = (
+_KEY_COLUMNS: Final = (
     Column("office", "text", "whose register it is"),
     Column("right", "text", "the name of the right on the ledger"),
 )
-_RIGHT: Final = (
-    *_PLACE,
+_RIGHT_COLUMNS: Final = (
+    *_KEY_COLUMNS,
     Column("kind", "text", "trade-mark, patent, design, ..."),
     Column("number", "text", "the office's number; empty: it gave none"),
     Column("state", "text", "the state in this register on the last day"),
@@ -34,8 +35,8 @@ _RIGHT: Final = (
     Column("frozen", "yes-no", "an order stops dealings"),
     Column("unrecorded", "yes-no", "this register lacks the newest change of owner"),
 )
-_LICENCE: Final = (
-    *_PLACE,
+_LICENCE_COLUMNS: Final = (
+    *_KEY_COLUMNS,
     Column("licence", "whole", "its number among the licences of the right"),
     Column("entered_at", "text", "the office that entered it"),
     Column("licensor", "text", "who gave it"),
@@ -48,8 +49,8 @@ _LICENCE: Final = (
     Column("ended", "text", "the day on which it ended here; empty: it has not"),
     Column("parent", "whole", "of a sub-licence, the licence that it is taken from"),
 )
-_INTEREST: Final = (
-    *_PLACE,
+_INTEREST_COLUMNS: Final = (
+    *_KEY_COLUMNS,
     Column("sort", "text", "pledge, seizure or insolvency"),
     Column("holder", "text", "the creditor or administrator"),
     Column("debtor", "text", "the owner who gave it or is insolvent; empty for a seizure"),
@@ -57,8 +58,8 @@ _INTEREST: Final = (
     Column("entered", "text", "the day of its entry"),
     Column("signed", "text", "the day of the contract, if it was stated"),
 )
-_DUTY: Final = (
-    *_PLACE,
+_DUTY_COLUMNS: Final = (
+    *_KEY_COLUMNS,
     Column("duty", "text", "annual-fee, renewal-fee, declaration-of-use, extension-fee or royalty"),
     Column("state", "text", "upcoming, due, overdue, missed, none or unknown; of a royalty: running or stopped"),
     Column("debtor", "text", "the owners or the licensee"),
@@ -75,79 +76,126 @@ _DUTY: Final = (
 )
 
 Names = Mapping[str, str]
-"""The parties whose name is not their id."""
+"""Names by party id, for the parties whose name differs from their id."""
 
 
 def rights_table(extracts: Sequence[Extract], names: Names) -> Table:
-    """One row for each right in each register that has it."""
+    """Build a table with one row for each right in each register that holds it."""
+    rows = tuple(_build_right_row(extract, names) for extract in extracts)
+    return Table("rights", "right x register", _RIGHT_COLUMNS, rows)
 
-    def row(one: Extract) -> tuple[Value, ...]:
-        owners = "; ".join(names.get(party, party) for party, _, _ in one.owners)
-        shares = "; ".join(str(Fraction(above, below)) for _, above, below in one.owners)
-        return (
-            *(one.office, one.right, one.kind, one.number, one.state, _day(one.since), one.words, _list(one.classes)),
-            *(owners, shares, *map(_day, (one.filed_on, one.published_on, one.registered_on, one.last_day))),
-            *(one.origin, one.route, _earlier(one.priority), _day(one.priority.filed_on if one.priority else None)),
-            *(_earlier(one.basic_mark), "frozen" in one.remarks, "unrecorded" in one.remarks),
-        )
 
-    return Table("rights", "right x register", _RIGHT, tuple(map(row, extracts)))
+def _build_right_row(extract: Extract, names: Names) -> tuple[Value, ...]:
+    owners = "; ".join(names.get(party, party) for party, _, _ in extract.owners)
+    shares = "; ".join(str(Fraction(numerator, denominator)) for _, numerator, denominator in extract.owners)
+    priority_date = extract.priority.filed_on if extract.priority else None
+    return (
+        extract.office,
+        extract.right,
+        extract.kind,
+        extract.number,
+        extract.state,
+        _format_date(extract.since),
+        extract.words,
+        _join_with_spaces(extract.classes),
+        owners,
+        shares,
+        _format_date(extract.filed_on),
+        _format_date(extract.published_on),
+        _format_date(extract.registered_on),
+        _format_date(extract.last_day),
+        extract.origin,
+        extract.route,
+        _format_earlier_filing(extract.priority),
+        _format_date(priority_date),
+        _format_earlier_filing(extract.basic_mark),
+        "frozen" in extract.remarks,
+        "unrecorded" in extract.remarks,
+    )
 
 
 def licences_table(extracts: Sequence[Extract], names: Names) -> Table:
-    """One row for each licence, ended ones too, in each register that has it or that it covers."""
+    """Build a table with one row for each licence, even if ended, in each register that has it or that it covers."""
     rows = tuple(
         (
-            *(one.office, one.right, licence.number, licence.office),
-            *(names.get(party, party) for party in (licence.licensor, licence.licensee)),
-            *(licence.exclusive, _list(licence.territory), _list(licence.goods)),
-            *(*map(_day, (licence.begins, licence.until, ended_on)), licence.parent or None),
+            extract.office,
+            extract.right,
+            licence.number,
+            licence.office,
+            names.get(licence.licensor, licence.licensor),
+            names.get(licence.licensee, licence.licensee),
+            licence.exclusive,
+            _join_with_spaces(licence.territory),
+            _join_with_spaces(licence.goods),
+            _format_date(licence.begins),
+            _format_date(licence.until),
+            _format_date(ended_on),
+            licence.parent or None,
         )
-        for one in extracts
-        for licence, ended_on in one.licences
+        for extract in extracts
+        for licence, ended_on in extract.licences
     )
-    return Table("licences", "licence x register", _LICENCE, rows)
+    return Table("licences", "licence x register", _LICENCE_COLUMNS, rows)
 
 
 def interests_table(extracts: Sequence[Extract], names: Names) -> Table:
-    """One row for each pledge, seizure and insolvency that stands."""
+    """Build a table with one row for each pledge, seizure and insolvency that is in force."""
     rows = tuple(
         (
-            *(one.office, one.right, interest.sort),
-            *(names.get(party, party) for party in (interest.holder, interest.debtor)),
-            *(_list(interest.goods), _day(interest.entered_on), _day(interest.signed_on)),
+            extract.office,
+            extract.right,
+            interest.sort,
+            names.get(interest.holder, interest.holder),
+            names.get(interest.debtor, interest.debtor),
+            _join_with_spaces(interest.goods),
+            _format_date(interest.entered_on),
+            _format_date(interest.signed_on),
         )
-        for one in extracts
-        for interest in one.interests
+        for extract in extracts
+        for interest in extract.interests
     )
-    return Table("interests", "pledge, seizure or insolvency", _INTEREST, rows)
+    return Table("interests", "pledge, seizure or insolvency", _INTEREST_COLUMNS, rows)
 
 
 def duties_table(extracts: Sequence[Extract], names: Names) -> Table:
-    """One row for each duty that a register follows, and each of its creditors."""
-    rows = tuple(
-        (
-            *(one.office, one.right, one.duty, one.state, "; ".join(names.get(party, party) for party in one.debtors)),
-            *(names.get(creditor, creditor), one.currency, owed, one.amount),
-            *(*map(_day, (one.due_on, one.plain_until, one.last_day, one.ended_on)), one.paid, one.after_end),
-        )
-        for extract in extracts
-        for one in extract.accounts
-        for creditor, owed in one.owed
+    """Build a table with one row for each creditor of each duty that a register tracks."""
+    rows: list[tuple[Value, ...]] = []
+    for extract in extracts:
+        for account in extract.accounts:
+            rows.extend(_build_duty_row(account, creditor, owed, names) for creditor, owed in account.owed)
+    return Table("duties", "duty x creditor", _DUTY_COLUMNS, tuple(rows))
+
+
+def _build_duty_row(account: Account, creditor: str, owed: int | None, names: Names) -> tuple[Value, ...]:
+    return (
+        account.office,
+        account.right,
+        account.duty,
+        account.state,
+        "; ".join(names.get(party, party) for party in account.debtors),
+        names.get(creditor, creditor),
+        account.currency,
+        owed,
+        account.amount,
+        _format_date(account.due_on),
+        _format_date(account.plain_until),
+        _format_date(account.last_day),
+        _format_date(account.ended_on),
+        account.paid,
+        account.after_end,
     )
-    return Table("duties", "duty x creditor", _DUTY, rows)
 
 
 REGISTER_TABLES: Final = (rights_table, licences_table, interests_table, duties_table)
 
 
-def _day(day: date | None) -> str | None:
+def _format_date(day: date | None) -> str | None:
     return day.isoformat() if day else None
 
 
-def _list(values: Sequence[object]) -> str:
+def _join_with_spaces(values: Sequence[object]) -> str:
     return " ".join(map(str, values))
 
 
-def _earlier(earlier: Earlier | None) -> str:
-    return f"{earlier.office} {earlier.number}" if earlier else ""
+def _format_earlier_filing(filing: Earlier | None) -> str:
+    return f"{filing.office} {filing.number}" if filing else ""

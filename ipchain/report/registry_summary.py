@@ -1,4 +1,9 @@
-"""What `summary.json` says of ledgers that follow one another, and of a registry."""
+"""Build the parts of `summary.json` on cooperation between ledgers: governance fit, and the identity registry.
+
+One ledger (the receiver) can follow the decisions of another (the sender). Their fit is the share of the sender's
+winning coalitions that the receiver would follow. The registry is the ledger that revokes keys and gives one identifier
+to the different spellings of a holder's name.
+"""
 
 from collections.abc import Mapping
 from fractions import Fraction
@@ -15,7 +20,10 @@ from ipchain.scenario.sections.identities import Enrol
 
 
 class FitCounted(Struct, frozen=True, kw_only=True):
-    """A fit. The counts are decimal text, because 200 members have 2^200 coalitions."""
+    """How many of the sender's winning coalitions the receiver would follow.
+
+    The counts are decimal strings, because 200 members have 2^200 coalitions.
+    """
 
     members: int
     needed: Annotated[int, Meta(description="offices of the sender that the receiver asks for")]
@@ -30,7 +38,7 @@ class FitCounted(Struct, frozen=True, kw_only=True):
 
 
 class FitMeasured(Struct, frozen=True, kw_only=True):
-    """One ordered pair of ledgers and one kind of decision. A fit is null where the coalitions are too many."""
+    """The fit of one ordered pair of ledgers for one kind of decision. It is null if there are too many coalitions."""
 
     decision: str
     sender: str
@@ -54,7 +62,7 @@ class KeyRevoked(Struct, frozen=True, kw_only=True):
 
 
 class HolderEnrolled(Struct, frozen=True, kw_only=True):
-    """One spelling of a holder."""
+    """The enrolment of a holder under one spelling of its name."""
 
     record: str
     office: str
@@ -64,7 +72,7 @@ class HolderEnrolled(Struct, frozen=True, kw_only=True):
 
 
 class RegistryMeasured(Struct, frozen=True, kw_only=True):
-    """The registry of identities. Pairs are pairs of spellings."""
+    """The results of the identity registry. The `pairs` fields count pairs of enrolled spellings."""
 
     ledger: str
     offices: Annotated[dict[str, str], Meta(description="the identifier of each of its offices on every ledger")]
@@ -76,54 +84,58 @@ class RegistryMeasured(Struct, frozen=True, kw_only=True):
 
 
 def fits_measured(result: Result) -> tuple[FitMeasured, ...]:
-    """The matrix of all consortia; empty where no decision is followed or shown."""
+    """Measure the fit between all ledgers. The result is empty if no kind of decision is followed or shown."""
+    if not result.scenario.ledgers:
+        return ()
     return tuple(
         FitMeasured(
             decision=cell.kind,
             sender=cell.sender,
             receiver=cell.receiver,
             test=cell.test,
-            at_start=_counted(cell.at_start),
-            at_end=_counted(cell.at_end),
-            sender_quota=_quota(cell.remedies.raised if cell.remedies else None),
-            receiver_quota=_quota(cell.remedies.lowered if cell.remedies else None),
+            at_start=_convert_fit(cell.at_start),
+            at_end=_convert_fit(cell.at_end),
+            sender_quota=_format_quota(cell.remedies.raised if cell.remedies else None),
+            receiver_quota=_format_quota(cell.remedies.lowered if cell.remedies else None),
             asked=cell.asked,
             followed=cell.followed,
         )
-        for cell in (matrix(result.scenario, result.trace.compact) if result.scenario.ledgers else ())
+        for cell in matrix(result.scenario, result.trace.compact)
     )
 
 
-def _counted(fit: Fit | None) -> FitCounted | None:
+def _convert_fit(fit: Fit | None) -> FitCounted | None:
     if fit is None:
         return None
-    counts = {"winning": str(fit.winning), "followed": str(fit.followed)}
-    return FitCounted(members=fit.members, needed=fit.needed, fewest=fit.fewest, **counts)
+    return FitCounted(
+        members=fit.members, needed=fit.needed, fewest=fit.fewest, winning=str(fit.winning), followed=str(fit.followed)
+    )
 
 
-def _quota(quota: Fraction | None) -> str | None:
+def _format_quota(quota: Fraction | None) -> str | None:
     return None if quota is None else share_text(quota)
 
 
-def _since(start: int, moments: Mapping[str, int | None]) -> dict[str, int | None]:
-    return {ledger: None if at is None else at - start for ledger, at in moments.items()}
+def _compute_delays(start_us: int, times_by_ledger: Mapping[str, int | None]) -> dict[str, int | None]:
+    return {ledger: None if time_us is None else time_us - start_us for ledger, time_us in times_by_ledger.items()}
 
 
 def registry_measured(result: Result) -> RegistryMeasured | None:
-    """None without a registry."""
+    """Summarise the registry's revocations and enrolments. Return None if the scenario has no registry."""
     scenario = result.scenario
     if not (scenario.ledgers and scenario.registry):
         return None
-    fold, prefix = Identities(scenario, result.trace.compact), f"did:ipchain:{scenario.registry}"
+    identities = Identities(scenario, result.trace.compact)
+    prefix = f"did:ipchain:{scenario.registry}"
     offices = next(ledger.offices for ledger in scenario.ledgers if ledger.name == scenario.registry)
     revocations = tuple(
         KeyRevoked(
-            office=one.office,
-            at_us=one.at,
-            entries_after_us=_since(one.at, one.for_entries),
-            proofs_after_us=_since(one.at, one.for_proofs),
+            office=revocation.office,
+            at_us=revocation.at,
+            entries_after_us=_compute_delays(revocation.at, revocation.for_entries),
+            proofs_after_us=_compute_delays(revocation.at, revocation.for_proofs),
         )
-        for one in fold.revocations.values()
+        for revocation in identities.revocations.values()
     )
     holders = tuple(
         HolderEnrolled(
@@ -132,19 +144,19 @@ def registry_measured(result: Result) -> RegistryMeasured | None:
             name=step.act.name,
             party=step.act.party,
             identifiers={
-                ledger: f"{prefix}:holder-{named[step.id].holder}" if step.id in named else None
-                for ledger, named in fold.named.items()
+                ledger: f"{prefix}:holder-{enrolments[step.id].holder}" if step.id in enrolments else None
+                for ledger, enrolments in identities.named.items()
             },
         )
         for step in scenario.steps
-        if isinstance(step.act, Enrol) and step.id in fold.named[scenario.registry]
+        if isinstance(step.act, Enrol) and step.id in identities.named[scenario.registry]
     )
     return RegistryMeasured(
         ledger=scenario.registry,
         offices={office: f"{prefix}:{office}" for office in offices},
         revocations=revocations,
         holders=holders,
-        pairs_joined=fold.pairs.joined,
-        pairs_true=fold.pairs.true,
-        pairs_right=fold.pairs.right,
+        pairs_joined=identities.pairs.joined,
+        pairs_true=identities.pairs.true,
+        pairs_right=identities.pairs.right,
     )

@@ -20,8 +20,8 @@ from ipchain.scenario.files import names_a_folder
 Read = TypeVar("Read")
 
 AGAIN: Final = "run the scenario again"
-_PIECE: Final = 1 << 20
-_UNDECODABLE: Final = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)
+_CHUNK_BYTES: Final = 1 << 20
+_DECODING_ERRORS: Final = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)
 
 
 class DamagedRun(UsageError):
@@ -47,29 +47,33 @@ class ResultFolder:
 
     def read(self, file: str, decode: Callable[[bytes], Read]) -> Read:
         """Verify and decode a file."""
-        content = self._content(file)
-        if not self._is_as_written(file, content):
+        content = self._read_bytes(file)
+        if not self._matches_checksum(file, content):
             raise DamagedRun(f"{self.path / file} is damaged: it is not the file that was written; {AGAIN}")
         try:
             return decode(content)
-        except _UNDECODABLE as error:
+        except _DECODING_ERRORS as error:
             raise self.invalid(file, str(error)) from error
 
-    def invalid(self, file: str, why: str) -> DamagedRun:
-        """The error for a file that has the right checksum, and cannot be used."""
-        return DamagedRun(f"{self.path / file} is damaged, or of another version of ipchain: {why}; {AGAIN}")
+    def invalid(self, file: str, problem: str) -> DamagedRun:
+        """Build the error for a file that has the right checksum but cannot be used."""
+        return DamagedRun(f"{self.path / file} is damaged, or of another version of ipchain: {problem}; {AGAIN}")
 
     def inputs(self) -> tuple[tuple[str, bytes], ...]:
-        """The files that the stored scenario names.
+        """Read and verify the copies of the files that the stored scenario refers to. Return names and contents.
 
         The first release did not store them, so files that the user added are accepted without a checksum.
         """
         paths = sorted(path for path in (self.path / INPUTS).rglob("*") if path.is_file() and not path.is_symlink())
-        inputs = {name: self._content(name) for name in (path.relative_to(self.path).as_posix() for path in paths)}
+        names = [path.relative_to(self.path).as_posix() for path in paths]
+        inputs = {name: self._read_bytes(name) for name in names}
+
         for name in self.checksums.files_sha256:
-            if name.startswith(INPUTS) and not (name in inputs and self._is_as_written(name, inputs[name])):
+            if not name.startswith(INPUTS):
+                continue
+            if name not in inputs or not self._matches_checksum(name, inputs[name]):
                 raise DamagedRun(f"{self.path / name} was changed or removed after the run")
-        return tuple((name.removeprefix(INPUTS), raw) for name, raw in inputs.items())
+        return tuple((name.removeprefix(INPUTS), content) for name, content in inputs.items())
 
     def stored_registers(self) -> bytes:
         """Read and validate the parsed records of the register files. Empty without holdings, and before 0.4.0."""
@@ -88,18 +92,18 @@ class ResultFolder:
         return self.provenance(Checksums)
 
     def provenance(self, kind: type[Read]) -> Read:
-        """`provenance.json` as this type. It is the one file without a checksum."""
+        """Decode `provenance.json` as this type. It is the only file without a checksum."""
         if not (self.path / PROVENANCE).exists():
             raise DamagedRun(f"{self.path} has no {PROVENANCE}, so its files cannot be verified")
         try:
-            return msgspec.json.decode(self._content(PROVENANCE), type=kind)
-        except _UNDECODABLE as error:
+            return msgspec.json.decode(self._read_bytes(PROVENANCE), type=kind)
+        except _DECODING_ERRORS as error:
             raise DamagedRun(f"{self.path / PROVENANCE} is damaged, so the other files cannot be verified") from error
 
-    def _is_as_written(self, file: str, content: bytes) -> bool:
+    def _matches_checksum(self, file: str, content: bytes) -> bool:
         return self.checksums.files_sha256.get(file) == hashlib.sha256(content).hexdigest()
 
-    def _content(self, file: str) -> bytes:
+    def _read_bytes(self, file: str) -> bytes:
         folder = self.path
         if not names_a_folder(folder):
             raise DamagedRun(f"there is no run folder {folder}; 'ipchain run' makes one below runs/")
@@ -108,22 +112,24 @@ class ResultFolder:
         except FileNotFoundError:
             if not (folder / SUMMARY).is_file():
                 raise DamagedRun(f"{folder} is no run folder: it has no {file}") from None
-            why = "it was removed, or the run was made by an earlier version"
-            raise DamagedRun(f"{folder} has no {file}: {why}; {AGAIN}") from None
+            cause = "it was removed, or the run was made by an earlier version"
+            raise DamagedRun(f"{folder} has no {file}: {cause}; {AGAIN}") from None
         except OSError as error:
             raise DamagedRun(f"cannot read {folder / file}: {error.strerror or type(error).__name__}") from error
 
 
-def peek(folder: Path, file: str, kind: type[Read]) -> Read | None:
-    """A JSON file as this type, unverified; None if it cannot be read so, or the folder is a link."""
+def peek(folder: Path, file: str, target_type: type[Read]) -> Read | None:
+    """Decode a JSON file without verifying it. Return None if that fails, or if the folder is a symbolic link."""
     try:
-        return None if folder.is_symlink() else msgspec.json.decode((folder / file).read_bytes(), type=kind)
-    except (OSError, *_UNDECODABLE):
+        if folder.is_symlink():
+            return None
+        return msgspec.json.decode((folder / file).read_bytes(), type=target_type)
+    except (OSError, *_DECODING_ERRORS):
         return None
 
 
 def pieces(path: Path) -> Iterator[bytes]:
-    """A file of any size, piece by piece."""
+    """Read a file of any size in chunks."""
     with path.open("rb") as file:
-        while piece := file.read(_PIECE):
-            yield piece
+        while chunk := file.read(_CHUNK_BYTES):
+            yield chunk

@@ -1,6 +1,6 @@
-"""Write the page of a stored run or comparison again, in another language or for another reader.
+"""Regenerate the HTML report of a stored run or comparison, in another language or for another audience (`Reader`).
 
-Such a page gets its own name beside the original.
+Such a report gets its own file name beside the original.
 """
 
 from pathlib import Path
@@ -25,49 +25,71 @@ from ipchain.version import code_sha256
 
 USUAL_READER: Final[Reader] = "member"
 
+_PageData = ComparisonShown | ledgers.LedgersData | RunData
+
 
 def write_page_again(path: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
-    """Write the page and return its path. `language` defaults to that of the original.
+    """Write the report of the folder `path`, and return the report's path. `language` defaults to the original's.
 
-    In the folder of a run with several ledgers, each ledger's page is written too. A page elsewhere has no links to
-    them. Raises DamagedRun and ComputerError.
+    For a run with several ledgers, each ledger's report is written too. If `into` names another destination, only the
+    main report is written, without links to them. Raises DamagedRun and ComputerError.
     """
     folder = ResultFolder(path)
-    data: ComparisonShown | ledgers.LedgersData | RunData
+    data: _PageData
     if is_comparison(path):
-        file, data, reader = SHOWN, folder.json(SHOWN, ComparisonShown), USUAL_READER
+        data_file = SHOWN
+        data = folder.json(data_file, ComparisonShown)
+        reader = USUAL_READER
     elif (path / ledgers.FILE).is_file():
-        file, data = ledgers.FILE, folder.json(ledgers.FILE, ledgers.LedgersData)
+        data_file = ledgers.FILE
+        data = folder.json(data_file, ledgers.LedgersData)
     else:
-        file, data = FILE, folder.json(FILE, RunData)
-    wanted = language or data.language
-    marks = ([] if wanted == data.language else [wanted]) + ([] if reader == USUAL_READER else [reader])
-    name = ".".join(("report", *marks, "html"))
+        data_file = FILE
+        data = folder.json(data_file, RunData)
+    page_language = language or data.language
+    page_name = _choose_page_name(page_language, data.language, reader)
 
-    def write(file: str, data: ComparisonShown | ledgers.LedgersData | RunData, to: Path) -> None:
+    def render(data_file: str, data: _PageData) -> bytes:
+        match data:
+            case ComparisonShown() if (path / ADVICE).is_file():
+                return advice_page(folder.json(ADVICE, Advice), page_language)
+            case ComparisonShown():
+                return comparison_page(data, page_language)
+            case ledgers.LedgersData():
+                linked_page_name = None if into else page_name
+                return ledgers_page(completed_ledgers(data, path), page_language, reader, linked_page_name)
+            case _:
+                run_folder = (path / data_file).parents[1]
+                return page(completed(data, run_folder), page_language, reader)
+
+    def write(data_file: str, data: _PageData, destination: Path) -> None:
         try:
-            match data:
-                case ComparisonShown() if (path / ADVICE).is_file():
-                    content = advice_page(folder.json(ADVICE, Advice), wanted)
-                case ComparisonShown():
-                    content = comparison_page(data, wanted)
-                case ledgers.LedgersData():
-                    content = ledgers_page(completed_ledgers(data, path), wanted, reader, None if into else name)
-                case _:
-                    content = page(completed(data, (path / file).parents[1]), wanted, reader)
+            content = render(data_file, data)
         except (LookupError, ArithmeticError, ValueError, TypeError, AssertionError, InvariantViolation) as error:
             # Failing on the data of a run that this code wrote is a bug. Other data may be invalid.
-            if file == FILE and folder.checksums.code_sha256 == code_sha256():
+            if data_file == FILE and folder.checksums.code_sha256 == code_sha256():
                 raise
-            raise folder.invalid(file, "its contents are invalid") from error
-        with on_this_computer(to, "another file with --output"):
-            if file == ledgers.FILE:
-                to.parent.mkdir(parents=True, exist_ok=True)
-            to.write_bytes(content)
+            raise folder.invalid(data_file, "its contents are invalid") from error
+        with on_this_computer(destination, "another file with --output"):
+            if data_file == ledgers.FILE:
+                destination.parent.mkdir(parents=True, exist_ok=True)
+            destination.write_bytes(content)
 
-    if file == ledgers.FILE and into is None:
-        for part in sorted((path / ledgers.FOLDER).glob("*/")):
-            own = (part / FILE).relative_to(path).as_posix()
-            write(own, folder.json(own, RunData), part / name)
-    write(file, data, into or path / name)
-    return into or path / name
+    if data_file == ledgers.FILE and into is None:
+        for ledger_folder in sorted((path / ledgers.FOLDER).glob("*/")):
+            ledger_file = (ledger_folder / FILE).relative_to(path).as_posix()
+            write(ledger_file, folder.json(ledger_file, RunData), ledger_folder / page_name)
+
+    destination = into or path / page_name
+    write(data_file, data, destination)
+    return destination
+
+
+def _choose_page_name(language: Language, original_language: Language, reader: Reader) -> str:
+    """Choose the name `report[.LANGUAGE][.READER].html`, which states only what differs from the original report."""
+    components = ["report"]
+    if language != original_language:
+        components.append(language)
+    if reader != USUAL_READER:
+        components.append(reader)
+    return ".".join((*components, "html"))

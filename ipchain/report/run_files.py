@@ -47,27 +47,29 @@ _NOTE: Final = "Simulated, no legal effect."
 
 
 def ledger_lines(office: OfficeId, scenario: str, copy: Iterable[BlockRecord], same_as: str = "") -> Iterator[bytes]:
-    """The lines of one office's copy, each with its line feed. `scenario` names the network that was signed for.
+    """Encode one office's copy of the ledger as JSON lines. `scenario` names the network that the signatures are for.
 
-    With `same_as` there is only the header line: that office's file begins with the same blocks.
+    If `same_as` names another office, only the header line is written: that office's file begins with the same blocks.
     """
     blocks = tuple(copy)
-    yield _line(
-        {
-            "schema": FORMAT,
-            "note": _NOTE,
-            "office": office,
-            "scenario": scenario,
-            "height": len(blocks),
-            "head": blocks[-1].header.digest.hex() if blocks else "",
-        }
-        | ({"same_as": same_as} if same_as else {})
-    )
-    for record in () if same_as else blocks:
-        yield _line(_block(record))
+    header = {
+        "schema": FORMAT,
+        "note": _NOTE,
+        "office": office,
+        "scenario": scenario,
+        "height": len(blocks),
+        "head": blocks[-1].header.digest.hex() if blocks else "",
+    }
+    if same_as:
+        yield _encode_line(header | {"same_as": same_as})
+        return
+
+    yield _encode_line(header)
+    for record in blocks:
+        yield _encode_line(_convert_block(record))
 
 
-def _block(record: BlockRecord) -> dict[str, Any]:
+def _convert_block(record: BlockRecord) -> dict[str, Any]:
     header = record.header
     return {
         "height": header.height,
@@ -79,12 +81,12 @@ def _block(record: BlockRecord) -> dict[str, Any]:
         "time_us": header.time,
         "proposer": record.batch.proposer,
         "proposed_at_us": record.batch.proposed_at,
-        "entries": [_entry(entry) for entry in record.batch.entries],
+        "entries": [_convert_entry(entry) for entry in record.batch.entries],
         "proof": None if record.proof is None else encode(record.proof),
     }
 
 
-def _entry(entry: SignedTransaction) -> dict[str, Any]:
+def _convert_entry(entry: SignedTransaction) -> dict[str, Any]:
     content = entry.content
     return {
         "entry": entry.digest.hex(),
@@ -98,12 +100,12 @@ def _entry(entry: SignedTransaction) -> dict[str, Any]:
     }
 
 
-def _line(values: dict[str, Any]) -> bytes:
+def _encode_line(values: dict[str, Any]) -> bytes:
     return json.encode(values) + b"\n"
 
 
 class Filed(Struct, frozen=True):
-    """A saved run."""
+    """A run whose folder has been written."""
 
     folder: Path
     outcome: Outcome
@@ -133,60 +135,70 @@ def file_run(
     origin = made_from(result, resolved_yaml)
     inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in kept_beside(result.scenario)}
     identity = RunIdentity(origin, result.digest, result.complete, code_sha256(), inputs)
+
     run = RunFacts(result)
     causes = causes or causes_of(run)
     while True:
-        place = place_for(runs, result.scenario.name, result.seed, identity.replaces)
-        differs, contradicts = identity.differs(place.passed), any(map(identity.contradicts, place.passed))
+        target = place_for(runs, result.scenario.name, result.seed, identity.replaces)
+        differs = identity.differs(target.passed)
+        contradicts_earlier_run = any(map(identity.contradicts, target.passed))
         summary = summarise(result, origin, differs, run, causes)
-        pages, diagram, bug = _pages(run, summary, language)
-        files = _files(result, summary, resolved_yaml, pages, language, keep_trace=keep_trace or bug is not None)
+        pages, diagram, page_error = _try_render_pages(run, summary, language)
+        needs_trace = keep_trace or page_error is not None
+        files = _list_run_files(result, summary, resolved_yaml, pages, language, keep_trace=needs_trace)
         try:
-            outcome = write_at(place, with_provenance(files, invocation, result.scenario, result.digest))
+            outcome = write_at(target, with_provenance(files, invocation, result.scenario, result.digest))
         except PlaceTaken:
-            continue
-        if bug is not None:
-            bug.add_note(f"Everything but the page of this run is in {place.folder}.")
-            raise bug
-        if contradicts and result.scenario.plugins:
+            continue  # another process took the folder's name
+
+        if page_error is not None:
+            page_error.add_note(f"Everything but the page of this run is in {target.folder}.")
+            raise page_error
+        if contradicts_earlier_run and result.scenario.plugins:
             raise not_repeatable(result.seed)
-        if contradicts:
-            told = "run.same-seed-same-trace"
-            raise InvariantViolation(told, seed=result.seed, folder=str(place.folder), differs=differs)
-        return Filed(place.folder, outcome, summary, language, diagram)
+        if contradicts_earlier_run:
+            invariant = "run.same-seed-same-trace"
+            raise InvariantViolation(invariant, seed=result.seed, folder=str(target.folder), differs=differs)
+        return Filed(target.folder, outcome, summary, language, diagram)
 
 
-def _pages(
+def _try_render_pages(
     run: RunFacts, summary: Summary, language: Language
 ) -> tuple[dict[str, bytes], Diagram | None, Exception | None]:
-    """The pages and their data by file name, and the diagram of a violation; or the error that prevented them."""
+    """Return the pages and their data by file name, the diagram of a violation, and the error if rendering failed."""
     try:
         diagram = explanation(run.result)
-        return (_pages_of_ledgers if run.parts else _page_of_ledger)(run, summary, language, diagram), diagram, None
-    except Exception as error:  # noqa: BLE001 - whatever it is, the caller raises it once the run is safe
+        render = _render_several_ledgers if run.parts else _render_single_ledger
+        return render(run, summary, language, diagram), diagram, None
+    except Exception as error:  # noqa: BLE001 - the caller raises it once the other files are saved
         return {}, None, error
 
 
-def _page_of_ledger(run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None) -> dict[str, bytes]:
+def _render_single_ledger(
+    run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
+) -> dict[str, bytes]:
     data = collect_run_data(run.result, summary, language, run, diagram)
     return {PAGE: page(data, language), FILE: as_json(data, indented=False)}
 
 
-def _pages_of_ledgers(run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None) -> dict[str, bytes]:
-    """The page of the whole, and below `ledgers/` the page and the summary of each ledger."""
+def _render_several_ledgers(
+    run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
+) -> dict[str, bytes]:
+    """Render the overview page, and below `ledgers/` the page and the summary of each ledger."""
     from ipchain.report.page.ledgers import ledgers_page  # noqa: PLC0415 - one ledger does not need it
 
     data = ledgers.collect_ledgers_data(run, summary, language, diagram)
     pages = {PAGE: ledgers_page(data, language), ledgers.FILE: ledgers.as_json(data)}
-    for name, part in run.parts.items():
-        own = summarise(part.result, summary.made_from, None, part)
-        its_diagram = diagram if diagram and diagram.ledger == name else None
-        files = _page_of_ledger(part, own, language, its_diagram) | {SUMMARY: as_json(own)}
+    for name, ledger_run in run.parts.items():
+        ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
+        ledger_diagram = diagram if diagram and diagram.ledger == name else None
+        files = _render_single_ledger(ledger_run, ledger_summary, language, ledger_diagram)
+        files[SUMMARY] = as_json(ledger_summary)
         pages |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in files.items()}
     return pages
 
 
-def _files(
+def _list_run_files(
     result: Result,
     summary: Summary,
     resolved_yaml: bytes,
@@ -196,35 +208,41 @@ def _files(
     keep_trace: bool,
 ) -> Contents:
     scenario = result.scenario
-    file = PurePath(scenario.path).name
+    scenario_file = PurePath(scenario.path).name
     for name, content in pages.items():
         yield name, (content,)
     yield SUMMARY, (as_json(summary),)
-    yield "summary.md", (sheet(summary, file, language).encode(),)
-    yield "junit.xml", (junit((Suite(summary, file),)),)
+    yield "summary.md", (sheet(summary, scenario_file, language).encode(),)
+    yield "junit.xml", (junit((Suite(summary, scenario_file),)),)
     yield from scenario_files(scenario, resolved_yaml)
-    for one in (result, *result.parts.values()):
-        name = one.scenario.ledger
-        folder, network = (f"{ledgers.FOLDER}/{name}/", f"{scenario.name}/{name}") if name else ("", scenario.name)
+
+    for ledger_result in (result, *result.parts.values()):
+        ledger_name = ledger_result.scenario.ledger
+        folder = f"{ledgers.FOLDER}/{ledger_name}/" if ledger_name else ""
+        network = f"{scenario.name}/{ledger_name}" if ledger_name else scenario.name
         if keep_trace:
-            yield f"{folder}data/events.jsonl", one.trace.journal_chunks()
-        for office, copy in sorted(one.ledgers.items()):
-            same_as = _same_as(office, one.ledgers) if one.trace.is_short else ""
-            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, copy, same_as)
+            yield f"{folder}data/events.jsonl", ledger_result.trace.journal_chunks()
+        for office, blocks in sorted(ledger_result.ledgers.items()):
+            same_as = _find_covering_office(office, ledger_result.ledgers) if ledger_result.trace.is_short else ""
+            yield f"{folder}ledger/{office}.jsonl", ledger_lines(office, network, blocks, same_as)
 
 
-def _same_as(office: OfficeId, copies: Mapping[OfficeId, Sequence[BlockRecord]]) -> str:
-    """The office with the longest copy, if that is another and begins with this office's blocks."""
-    longest, own = max(sorted(copies), key=lambda code: len(copies[code])), copies[office]
-    return longest if longest != office and own and copies[longest][len(own) - 1].header == own[-1].header else ""
+def _find_covering_office(office: OfficeId, copies: Mapping[OfficeId, Sequence[BlockRecord]]) -> str:
+    """Find the office with the longest copy, if it is another and begins with this office's blocks; else return ""."""
+    longest_office = max(sorted(copies), key=lambda code: len(copies[code]))
+    blocks = copies[office]
+    if longest_office == office or not blocks:
+        return ""
+    is_prefix = copies[longest_office][len(blocks) - 1].header == blocks[-1].header
+    return longest_office if is_prefix else ""
 
 
 def scenario_files(scenario: Scenario, resolved_yaml: bytes) -> Contents:
-    """The scenario as it was written, the files that it names and their records, and the scenario with all defaults."""
+    """Yield the scenario as written, the files that it refers to, their parsed records, and the resolved scenario."""
     yield "scenario.yaml", (kept_source(scenario),)
     inputs = dict(kept_beside(scenario))
-    for name, raw in inputs.items():
-        yield INPUTS + name, (raw,)
+    for name, content in inputs.items():
+        yield INPUTS + name, (content,)
     if registers := _collect_registers(scenario, inputs):
         yield PARSED_REGISTERS, encode_registers(registers)
     yield "scenario.resolved.yaml", (resolved_yaml,)

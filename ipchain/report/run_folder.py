@@ -38,7 +38,11 @@ EVENTS: Final = "data/events.jsonl"
 
 @dataclass(frozen=True, slots=True)
 class SavedRun:
-    """A stored run. `records` is None if its events were not kept. `parts` has each of several ledgers."""
+    """A stored run.
+
+    `records` are its events with their times, or None if they were not kept. In a run with several ledgers, `parts` has
+    the run of each by ledger name.
+    """
 
     summary: Summary
     scenario: Scenario
@@ -47,34 +51,36 @@ class SavedRun:
 
 
 def read_run(folder: Path, *, reads_holdings: bool = True) -> SavedRun:
-    """The run of this folder. Raises DamagedRun with the file that is missing or damaged."""
+    """Read the run in this folder. Raises DamagedRun, which names the file that is missing or damaged."""
     summary = read_summary(folder)
     scenario = read_scenario(folder, summary.made_from.scenario, reads_holdings=reads_holdings)
-    stored = ResultFolder(folder)
+    files = ResultFolder(folder)
 
-    def records(below: str) -> Sequence[tuple[Micros, Event]] | None:
-        return stored.read(below + EVENTS, _records) if (folder / EVENTS).exists() else None
+    def read_events(subfolder: str) -> Sequence[tuple[Micros, Event]] | None:
+        return files.read(subfolder + EVENTS, _decode_events) if (folder / EVENTS).exists() else None
 
-    parts = {
-        part.ledger: SavedRun(stored.json(below + SUMMARY, Summary), part, records(below))
-        for part in (ledgers_of(with_chaos(scenario)) if scenario.ledgers else ())
-        for below in (f"ledgers/{part.ledger}/",)
-    }
-    return SavedRun(summary, scenario, records(""), parts)
+    ledger_runs = {}
+    if scenario.ledgers:
+        for ledger_scenario in ledgers_of(with_chaos(scenario)):
+            subfolder = f"ledgers/{ledger_scenario.ledger}/"
+            ledger_summary = files.json(subfolder + SUMMARY, Summary)
+            ledger_runs[ledger_scenario.ledger] = SavedRun(ledger_summary, ledger_scenario, read_events(subfolder))
+    return SavedRun(summary, scenario, read_events(""), ledger_runs)
 
 
 def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Scenario:
-    """The stored scenario, with the defaults of the version that ran it. Raises DamagedRun."""
-    file, stored = "scenario.resolved.yaml", ResultFolder(folder)
+    """Read the stored scenario, with the defaults of the version that ran it. Raises DamagedRun."""
+    file = "scenario.resolved.yaml"
+    files = ResultFolder(folder)
     text = ScenarioText(
         name,
         file,
-        stored.read(file, bytes),
-        stored.inputs(),
-        old_readings(stored),
+        files.read(file, bytes),
+        files.inputs(),
+        old_readings(files),
         allow_large=True,
         reads_holdings=reads_holdings,
-        stored_registers=stored.stored_registers() if reads_holdings else b"",
+        stored_registers=files.stored_registers() if reads_holdings else b"",
     )
     try:
         return load_as_played(text)
@@ -84,16 +90,16 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
 
 
-def old_readings(stored: ResultFolder) -> tuple[str, ...]:
-    """The overrides with which the registers of a folder of version 0.1 or 0.2 are read as they were then."""
-    text = stored.read("scenario.resolved.yaml", bytes)
-    if b"holdings:" not in text or not stored.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
+def old_readings(files: ResultFolder) -> tuple[str, ...]:
+    """List the overrides that make the register files of a run of version 0.1 or 0.2 parse as they did then."""
+    text = files.read("scenario.resolved.yaml", bytes)
+    if b"holdings:" not in text or not files.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
         return ()
-    return tuple(_old_readings(repaired_tree(text, "stored", allow_large=True).tree, ""))
+    return tuple(_find_legacy_overrides(repaired_tree(text, "stored", allow_large=True).tree, ""))
 
 
-def _old_readings(node: Node | None, path: str) -> Iterator[str]:
-    """Holdings stand at the top, or among the variants."""
+def _find_legacy_overrides(node: Node | None, path: str) -> Iterator[str]:
+    """Yield the overrides for each `holdings` section, at the top level of the scenario or among its variants."""
     entries = node.entries if isinstance(node, MapNode) else ()
     if node and re.fullmatch(r"holdings|variants\.(?:holdings\.[^.]+|[^.]+\.[^.]+\.holdings)", path):
         # The author's own file may have the short form, which takes no further key.
@@ -101,14 +107,16 @@ def _old_readings(node: Node | None, path: str) -> Iterator[str]:
         yield from (f"{path}.{entry.key.text}.old_reading=yes" for entry in entries)
         return
     for entry in entries:
-        yield from _old_readings(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
+        yield from _find_legacy_overrides(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
 
 
 def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: CellCoordinates) -> Scenario:
-    """The stored scenario, ready to be played again. Raises DamagedRun, and ScenarioError without --allow-code."""
+    """Load the stored scenario to run it again. Raises DamagedRun, and ScenarioError without --allow-code."""
     files = ResultFolder(folder)
-    source, provenance = files.read("scenario.yaml", bytes), files.provenance(Provenance)
-    # Other code may have other defaults, so it gets the resolved file, which states them all.
+    source = files.read("scenario.yaml", bytes)
+    provenance = files.provenance(Provenance)
+
+    # Another build may have other defaults, so it gets the resolved file, which states them all.
     if provenance.code_sha256 == code_sha256():
         text = ScenarioText(name, provenance.scenario_path, source, files.inputs(), overrides, allow_large=True)
         text = replace(text, stored_registers=files.stored_registers())
@@ -116,26 +124,31 @@ def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell
             return cell_of(text, cell) if cell else load_text(text)
         except ScenarioError:
             pass  # it extends a file with a confidential text, which is not stored
-    stored = read_scenario(folder, name)
-    # Opening a run loads no plugin, and playing it needs them.
-    return load_text(replace(text_of(stored, allow_large=True), code=NO_CODE)) if stored.plugins else stored
+
+    scenario = read_scenario(folder, name)
+    if not scenario.plugins:
+        return scenario
+    # Reading a run loads no plugins, but running it needs them.
+    return load_text(replace(text_of(scenario, allow_large=True), code=NO_CODE))
 
 
 def read_summary(folder: Path) -> Summary:
-    """The summary of a run folder. Raises DamagedRun."""
+    """Read the summary of a run folder. Raises DamagedRun."""
     return ResultFolder(folder).json(SUMMARY, Summary)
 
 
-class _Moment(Struct):
+class _Timestamp(Struct):
     at: Micros
 
 
-def _records(raw: bytes) -> list[tuple[Micros, Event]]:
-    moment, event = msgspec.json.Decoder(_Moment), _event_decoder()
-    return list(with_entries((moment.decode(line).at, event.decode(line)) for line in raw.splitlines()))
+def _decode_events(raw: bytes) -> list[tuple[Micros, Event]]:
+    timestamp_decoder = msgspec.json.Decoder(_Timestamp)
+    event_decoder = _get_event_decoder()
+    timed_events = ((timestamp_decoder.decode(line).at, event_decoder.decode(line)) for line in raw.splitlines())
+    return list(with_entries(timed_events))
 
 
 @cache
-def _event_decoder() -> "msgspec.json.Decoder[Event]":
+def _get_event_decoder() -> "msgspec.json.Decoder[Event]":
     decoder: msgspec.json.Decoder[Event] = msgspec.json.Decoder(reduce(or_, KINDS))
     return decoder

@@ -1,4 +1,4 @@
-"""The tables of one run: requests, events, a series by office and second, offices, votes, decisions, expectations.
+"""Build the export tables of one run: requests, events, time series, offices, votes, decisions and expectations.
 
 They are projections of the summary and of `RunFacts`.
 """
@@ -18,11 +18,9 @@ from ipchain.report.run_folder import SavedRun
 from ipchain.report.summary import Summary
 from ipchain.report.tables import Column, Table, Value, of_ledgers
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
-from ipchain.trace import (
-    Requested,
-)
+from ipchain.trace import Requested
 
-_VOTE = (
+_VOTE_COLUMNS = (
     Column("proposal", "text", "the motion: the id of the step that proposed it"),
     Column("office", "text", "who voted"),
     Column("ballot", "text", "yes, no or abstain; empty: refused"),
@@ -32,7 +30,7 @@ _VOTE = (
     Column("height", "whole", "place on the ledger"),
     Column("at_us", "whole", "when the first honest office had executed it"),
 )
-_DECISION = (
+_DECISION_COLUMNS = (
     Column("proposal", "text", "the motion: the id of the step that proposed it"),
     Column("kind", "text", "what is decided"),
     Column("proposer", "text", "the office that proposed it"),
@@ -52,36 +50,41 @@ _DECISION = (
 
 
 def votes_table(run: RunFacts) -> Table:
-    """One row for each ballot, taken or refused, in the order of the ledger."""
-    weights = {name: dict(motion.opened.entitled) for name, motion in run.motions.items()}
+    """Build a table with one row for each ballot, accepted or refused, in ledger order."""
+    weights_by_motion = {name: dict(motion.opened.entitled) for name, motion in run.motions.items()}
 
-    def row(one: Ballot) -> tuple[Value, ...]:
-        weight, outcome = weights.get(one.motion, {}).get(one.voter, 0), "taken" if one.choice else "refused"
-        return one.motion, one.voter, one.choice, weight, outcome, one.reason, one.height, one.at_us
+    def build_row(ballot: Ballot) -> tuple[Value, ...]:
+        weight = weights_by_motion.get(ballot.motion, {}).get(ballot.voter, 0)
+        outcome = "taken" if ballot.choice else "refused"
+        return ballot.motion, ballot.voter, ballot.choice, weight, outcome, ballot.reason, ballot.height, ballot.at_us
 
-    return Table("votes", "ballot", _VOTE, tuple(map(row, run.ballots)))
+    return Table("votes", "ballot", _VOTE_COLUMNS, tuple(map(build_row, run.ballots)))
 
 
 def decisions_table(run: RunFacts) -> Table:
-    """One row for each motion that was opened, in ledger order."""
-    return Table("decisions", "decision", _DECISION, tuple(map(_decision, run.motions.values())))
+    """Build a table with one row for each motion that was opened, in ledger order."""
+    return Table("decisions", "decision", _DECISION_COLUMNS, tuple(map(_build_decision_row, run.motions.values())))
 
 
-def _decision(motion: Motion) -> tuple[Value, ...]:
-    opened, decided, choices = motion.opened, motion.decided, motion.choices
+def _build_decision_row(motion: Motion) -> tuple[Value, ...]:
+    opened = motion.opened
+    decided = motion.decided
+    choices = motion.choices
+
+    proposal = (opened.motion, opened.kind, opened.proposer, opened.concerns, opened.opened_at, opened.closes_at)
     result = (decided.outcome, decided.decided_at, decided.early, decided.ended) if decided else ("", None, None, "")
-    cast = (
+    vote_counts = (
         sum(votes for office, votes in opened.entitled if choices.get(office) == choice)
         for choice in ("yes", "no", "abstain")
     )
-    about = (opened.motion, opened.kind, opened.proposer, opened.concerns, opened.opened_at, opened.closes_at)
-    return *about, *result, *cast, sum(votes for _, votes in opened.entitled), motion.in_force_from
+    entitled_votes = sum(votes for _, votes in opened.entitled)
+    return *proposal, *result, *vote_counts, entitled_votes, motion.in_force_from
 
 
 NEEDS_EVENTS: Final = ("requests", "events", "series", "offices", "votes", "decisions")
-"""Tables that a run which kept no events cannot give."""
+"""The tables that cannot be built for a run whose events were not kept."""
 
-_REQUEST = (
+_REQUEST_COLUMNS = (
     Column("request", "text", "the step's id, or load/office/number"),
     Column("step", "yes-no", "a step of the story, not background load"),
     Column("verb", "text", "register, assign, propose, ..."),
@@ -95,7 +98,7 @@ _REQUEST = (
     Column("reason", "text", "code of the refusal"),
     Column("faults", "text", "faults in force when it was due"),
 )
-_PACKET = (
+_PACKET_COLUMNS = (
     Column("link", "text", "the link that it crosses"),
     Column("sender", "text", "the ledger that sent it"),
     Column("receiver", "text", "the ledger that it is for"),
@@ -111,7 +114,7 @@ _PACKET = (
     Column("reason", "text", "code of the refusal"),
     Column("signers", "text", "who signed its proof"),
 )
-_EVENT = (
+_EVENT_COLUMNS = (
     Column("seq", "whole", "place in the run, from 0"),
     Column("at_us", "whole", "moment of the run"),
     Column("event", "text", "what happened; see 'ipchain schema events'"),
@@ -122,7 +125,7 @@ _EVENT = (
     Column("ref", "text", "request, step, fault or motion"),
     Column("whole", "text", "the event as JSON"),
 )
-_CHECK = (
+_CHECK_COLUMNS = (
     Column("id", "text", "name of the check"),
     Column("kind", "text", "always, outcome, limit, ..."),
     Column("severity", "text", "must, or should"),
@@ -137,51 +140,70 @@ _CHECK = (
 )
 
 
-def run_tables(told: SavedRun) -> tuple[Table, ...]:
-    """Every table this run can give, in the order of the documents; without events, `runs` and `expectations`."""
-    return tables_of(told.summary, stored_facts(told))
+def run_tables(saved_run: SavedRun) -> tuple[Table, ...]:
+    """Build all tables of a stored run, in the documented order. Without events, only `runs` and `expectations`."""
+    return tables_of(saved_run.summary, stored_facts(saved_run))
 
 
 def tables_of(summary: Summary, run: RunFacts | None) -> tuple[Table, ...]:
-    """The same of a run in memory."""
-    of_events = (requests_table, events_table, series_table, offices_table, votes_table, decisions_table)
-    tables = [on_every_ledger(table, run) for table in of_events if run]
-    if run and run.parts:
-        tables.append(packets_table(run))
-    registers = (table(run.registers.extracts, run.registers.names) for table in REGISTER_TABLES if run)
-    return runs_table(summary), *tables, expectations_table(summary), *registers
+    """Build all tables of a run from its summary and facts. `run` is None if the events were not kept."""
+    if not run:
+        return runs_table(summary), expectations_table(summary)
+
+    builders = (requests_table, events_table, series_table, offices_table, votes_table, decisions_table)
+    event_tables = [on_every_ledger(build_table, run) for build_table in builders]
+    if run.parts:
+        event_tables.append(packets_table(run))
+    register_tables = (build_table(run.registers.extracts, run.registers.names) for build_table in REGISTER_TABLES)
+    return runs_table(summary), *event_tables, expectations_table(summary), *register_tables
 
 
-def on_every_ledger(table: Callable[[RunFacts], Table], run: RunFacts) -> Table:
-    """The table of a run. Of several ledgers it has the rows of each, and the events also those between them."""
-    between = {"": run} if table is events_table else {}
-    return of_ledgers({name: table(one) for name, one in (between | run.parts).items()}) if run.parts else table(run)
+def on_every_ledger(build_table: Callable[[RunFacts], Table], run: RunFacts) -> Table:
+    """Build a table with the rows of all ledgers of the run. The events table also has the events between ledgers."""
+    if not run.parts:
+        return build_table(run)
+    between_ledgers = {"": run} if build_table is events_table else {}
+    facts_by_ledger = between_ledgers | run.parts
+    return of_ledgers({name: build_table(facts) for name, facts in facts_by_ledger.items()})
 
 
 def packets_table(run: RunFacts) -> Table:
-    """One row for each packet between ledgers, in the order of sending."""
+    """Build a table with one row for each packet between ledgers, in the order of sending."""
     links = {link.id: link for link in run.scenario.links}
-    rows = tuple(
-        (
-            *(sent.link, one.sender, links[sent.link].peer_of(one.sender), sent.number, sent.kind, sent.reference),
-            *(sent.right, sent.from_office, sent.to_office, one.sent_at, one.taken_at, one.settled_at),
-            *(one.reason or one.settled_as, " ".join(one.signers)),
+    rows: list[tuple[Value, ...]] = []
+    for journey in run.journeys:
+        packet = journey.sent
+        rows.append(
+            (
+                packet.link,
+                journey.sender,
+                links[packet.link].peer_of(journey.sender),
+                packet.number,
+                packet.kind,
+                packet.reference,
+                packet.right,
+                packet.from_office,
+                packet.to_office,
+                journey.sent_at,
+                journey.taken_at,
+                journey.settled_at,
+                journey.reason or journey.settled_as,
+                " ".join(journey.signers),
+            )
         )
-        for one in run.journeys
-        for sent in (one.sent,)
-    )
-    return Table("packets", "packet", _PACKET, rows)
+    return Table("packets", "packet", _PACKET_COLUMNS, tuple(rows))
 
 
 def runs_table(summary: Summary) -> Table:
-    """One row: the run, its verdict and every figure."""
+    """Build a table with a single row: the run, its verdict and all metrics."""
     origin = summary.made_from
-    figures = {
-        f"{one.name}.{stat}": (float(value), f"{stat} in {one.unit}: {one.definition}")
-        for one in summary.metrics
-        for stat, value in one.stats.items()
+    metrics = {
+        f"{metric.name}.{stat}": (float(value), f"{stat} in {metric.unit}: {metric.definition}")
+        for metric in summary.metrics
+        for stat, value in metric.stats.items()
     }
-    figures = {name: figures[name] for name in new_ones_last(figures)}
+    metrics = {name: metrics[name] for name in new_ones_last(metrics)}
+
     columns = (
         Column("scenario", "text", "name of the scenario"),
         *(Column(axis, "text", "variant of this axis") for axis in origin.cell),
@@ -190,7 +212,7 @@ def runs_table(summary: Summary) -> Table:
         Column("ended", "text", "completed, or why the run is only partly there"),
         Column("ended_at_us", "whole", "simulated moment of its end"),
         Column("trace_sha256", "text", "over all events of the run, in order"),
-        *(Column(name, "number", meaning) for name, (_, meaning) in figures.items()),
+        *(Column(name, "number", meaning) for name, (_, meaning) in metrics.items()),
     )
     row: tuple[Value, ...] = (
         origin.scenario,
@@ -200,33 +222,35 @@ def runs_table(summary: Summary) -> Table:
         summary.ended,
         summary.ended_at_us,
         summary.trace_sha256,
-        *(value for value, _ in figures.values()),
+        *(value for value, _ in metrics.values()),
     )
     return Table("runs", "run", columns, (row,))
 
 
 def requests_table(run: RunFacts) -> Table:
-    """One row for each request of a step or of background load, in the order in which they were submitted."""
+    """Build a table with one row for each request of a step or of background load, in the order of submission."""
     submitted: dict[tuple[OfficeId, str], tuple[Micros, Requested]] = {}
     for now, event in run.events(Requested):
         submitted.setdefault((event.office, event.request), (now, event))
-    entering = [key for key, (_, event) in submitted.items() if event.verb not in ENTERS_NOTHING]
-    timings = dict(zip(entering, run.timings, strict=True))
+    ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in ENTERS_NOTHING]
+    timings = dict(zip(ledger_requests, run.timings, strict=True))
+
     rows: list[tuple[Value, ...]] = []
     for key, (now, event) in submitted.items():
         result: tuple[Value, ...] = (None, None, "", "")
         if (timing := timings.get(key)) is not None:
             _, entry = run.at_home.get(key, (None, None))
-            result = (timing.decided, timing.everywhere, *((entry.outcome, entry.reason) if entry else ("", "")))
+            outcome_and_reason = (entry.outcome, entry.reason) if entry else ("", "")
+            result = (timing.decided, timing.everywhere, *outcome_and_reason)
         elif (step := run.results.get(event.request)) is not None:
             result = (step.decided_us, None, step.outcome, step.reason)
-        faults = " ".join(one.fault.id for one in run.faults if one.is_on(event.due))
+        faults = " ".join(span.fault.id for span in run.faults if span.is_on(event.due))
         rows.append((event.request, event.step, event.verb, event.right, event.office, event.due, now, *result, faults))
-    return Table("requests", "request", _REQUEST, tuple(rows))
+    return Table("requests", "request", _REQUEST_COLUMNS, tuple(rows))
 
 
 def events_table(run: RunFacts) -> Table:
-    """One row for each event, in order: the fields that many have in common, and the whole of it."""
+    """Build a table with one row for each event, in order: the common fields, and the complete event as JSON."""
     encode = msgspec.json.Encoder().encode
     rows: list[tuple[Value, ...]] = []
     for seq, (now, event) in enumerate(run.trace):
@@ -236,19 +260,19 @@ def events_table(run: RunFacts) -> Table:
                 seq,
                 now,
                 type(event).__name__,
-                _text(fields, "office", "sender", "signer"),
-                _text(fields, "peer", "receiver", "against", "leader", "proposer", "voter"),
-                _whole(fields, "round"),
-                _whole(fields, "height"),
-                _text(fields, "request", "step", "reference", "fault", "motion"),
+                _find_text_field(fields, "office", "sender", "signer"),
+                _find_text_field(fields, "peer", "receiver", "against", "leader", "proposer", "voter"),
+                _get_int_field(fields, "round"),
+                _get_int_field(fields, "height"),
+                _find_text_field(fields, "request", "step", "reference", "fault", "motion"),
                 encode(event).decode(),
             )
         )
-    return Table("events", "event", _EVENT, tuple(rows))
+    return Table("events", "event", _EVENT_COLUMNS, tuple(rows))
 
 
 def expectations_table(summary: Summary) -> Table:
-    """One row for each check of the run."""
+    """Build a table with one row for each check of the run."""
     rows = tuple(
         (
             check.id,
@@ -265,13 +289,14 @@ def expectations_table(summary: Summary) -> Table:
         )
         for check in summary.checks
     )
-    return Table("expectations", "check x run", _CHECK, rows)
+    return Table("expectations", "check x run", _CHECK_COLUMNS, rows)
 
 
-def _text(fields: Mapping[str, object], *names: str) -> str:
+def _find_text_field(fields: Mapping[str, object], *names: str) -> str:
+    """Return the first of these fields that holds a string, or "" if none does."""
     return next((str(fields[name]) for name in names if isinstance(fields.get(name), str)), "")
 
 
-def _whole(fields: Mapping[str, object], name: str) -> int | None:
+def _get_int_field(fields: Mapping[str, object], name: str) -> int | None:
     value = fields.get(name)
     return value if isinstance(value, int) else None

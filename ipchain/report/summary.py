@@ -1,4 +1,4 @@
-"""`summary.json`: the contract with scripts. It is versioned; a field never changes its meaning.
+"""Define and build `summary.json`, the result of a run for scripts. It is versioned; a field never changes its meaning.
 
 It has no wall-clock time, host or path, so equal runs give equal bytes. `ipchain schema summary` generates the JSON
 Schema from these types.
@@ -80,7 +80,7 @@ class MadeFrom(Struct, frozen=True, kw_only=True):
 
 
 class Differs(Struct, frozen=True):
-    """Why this run has a folder of its own beside another of the same name and seed."""
+    """How this run differs from an earlier one of the same name and seed, so that it got a folder of its own."""
 
     folder: str
     what: Annotated[tuple[str, ...], Meta(description="fields of made_from; or code, inputs, ended, trace, unreadable")]
@@ -94,12 +94,14 @@ class Evidence(Struct, frozen=True):
 
 
 BREAKABLE: Final = frozenset({"always", "never"})
-"""Kinds of check that do not hold when a guarantee breaks; `violates` is the one that holds then."""
+"""The kinds of check that fail when a guarantee is violated. A check of the kind `violates` holds in that case."""
 
 
 def shows_a_break(kind: str, verdict: CheckWord) -> bool:
-    """True for a check that saw a guarantee break, also where the verdict over all does not depend on it."""
-    return (kind in BREAKABLE and verdict == "does-not-hold") or (kind == "violates" and verdict == "holds")
+    """Return whether a check saw a guarantee violated, even if the overall verdict does not depend on it."""
+    if kind == "violates":
+        return verdict == "holds"
+    return kind in BREAKABLE and verdict == "does-not-hold"
 
 
 class Judged(Struct, frozen=True, kw_only=True):
@@ -122,12 +124,12 @@ class Judged(Struct, frozen=True, kw_only=True):
 
     @property
     def is_idle(self) -> bool:
-        """True for a built-in guarantee that found nothing to check: it is shown, and nothing depends on it."""
+        """Whether this is a built-in guarantee that had nothing to check. It is listed, but affects no verdict."""
         return self.built_in and self.verdict == "not-tested" and self.checks == 0
 
     @property
     def needs_attention(self) -> bool:
-        """True for what a reader must look at: not held, or not tested although it should have been."""
+        """Whether the check failed, or was not tested although it should have been."""
         return self.verdict != "holds" and not self.is_idle
 
 
@@ -142,7 +144,7 @@ class StepTaken(Struct, frozen=True, kw_only=True):
 
 
 class FaultStruck(Struct, frozen=True, kw_only=True):
-    """One fault of the scenario, when it was in force and whom it hit. Faults stand in the order of the file."""
+    """One fault of the scenario: when it was active and which offices it affected. Faults are in file order."""
 
     id: str
     say: Annotated[str, Meta(description="what goes wrong, as a sentence")]
@@ -161,12 +163,12 @@ class PlayedLive(Struct, frozen=True, kw_only=True):
 
     @property
     def was_late(self) -> bool:
-        """True if the run fell too far behind its schedule."""
+        """Whether the run fell too far behind its schedule."""
         return self.late_us > self.late_allowed_us
 
 
 class Counts(Struct, frozen=True):
-    """How many written expectations have which verdict; guarantees are not counted."""
+    """The number of the scenario's expectations with each verdict. Built-in guarantees are not counted."""
 
     holds: int
     does_not_hold: int
@@ -174,7 +176,7 @@ class Counts(Struct, frozen=True):
 
 
 class Summary(Struct, frozen=True, kw_only=True):
-    """What one run showed."""
+    """The result of one run."""
 
     schema: Literal["ipchain.summary/1"]
     note: str
@@ -219,12 +221,14 @@ class Summary(Struct, frozen=True, kw_only=True):
 
     @property
     def has_failed(self) -> bool:
-        """True if the register split, broke a guarantee or stalled, whatever the verdict."""
-        return bool(self.broken) if self.answer is None else self.answer.register != "whole"
+        """Whether the register split, violated a guarantee or stalled, whatever the verdict."""
+        if self.answer is None:
+            return bool(self.broken)
+        return self.answer.register != "whole"
 
     @property
     def broken(self) -> tuple[str, ...]:
-        """The guarantees that broke without deciding the verdict."""
+        """The ids of the guarantees that were violated without failing the run."""
         if self.verdict == "does-not-hold":
             return ()
         return tuple(check.id for check in self.checks if shows_a_break(check.kind, check.verdict))
@@ -240,7 +244,7 @@ class Summaries(Struct, frozen=True, kw_only=True):
 
 
 def made_from(result: Result, resolved: bytes) -> MadeFrom:
-    """The inputs of this run. `resolved` is the content of scenario.resolved.yaml."""
+    """Collect the inputs that determine this run. `resolved` is the content of scenario.resolved.yaml."""
     scenario = result.scenario
     return MadeFrom(
         scenario=scenario.name,
@@ -257,42 +261,48 @@ def made_from(result: Result, resolved: bytes) -> MadeFrom:
 
 
 def note_of(scenarios: Iterable[Scenario], *, is_live: bool) -> str:
-    """What every report of these scenarios ends with."""
-    moves = any(step.verb == "move" for scenario in scenarios for step in scenario.whole.steps)
-    return (LIVE if is_live else SIMULATED) + (f" {TERRITORIAL}" if moves else "")
+    """Build the disclaimer that ends every report of these scenarios."""
+    disclaimer = LIVE if is_live else SIMULATED
+    moves_title = any(step.verb == "move" for scenario in scenarios for step in scenario.whole.steps)
+    return f"{disclaimer} {TERRITORIAL}" if moves_title else disclaimer
 
 
-def _cautions(scenario: Scenario) -> tuple[str, ...]:
-    """The model's caution, and whether this run stayed within its assumptions about liars."""
-    name = scenario.consensus.name
-    cautions = model_caution(name), *validators_in_words(scenario)
+def _list_ledger_cautions(scenario: Scenario) -> tuple[str, ...]:
+    """List the consensus model's cautions, and whether the run stayed within its assumptions about Byzantine faults."""
+    model_name = scenario.consensus.name
+    cautions = model_caution(model_name), *validators_in_words(scenario)
     if not is_within_fault_bound(scenario):
         return *cautions, BEYOND
-    return cautions if MODELS[name].trust == "may lie" else (*cautions, NOBODY_LIED)
+    return cautions if MODELS[model_name].trust == "may lie" else (*cautions, NOBODY_LIED)
 
 
-def _cautions_of_all(parts: Sequence[Scenario]) -> tuple[str, ...]:
-    """Each caution once; that nobody lied only if that is true of every ledger."""
-    cautions = dict.fromkeys(caution for part in parts for caution in _cautions(part))
-    whole = parts[0].whole
-    signs_lies = any(isinstance(fault.what, RelayFault) and fault.what.signers for fault in whole.faults)
-    if signs_lies or (len(parts) > 1 and any(map(byzantine_offices, parts))):
+def _merge_cautions(ledgers: Sequence[Scenario]) -> tuple[str, ...]:
+    """List each caution once. The one that no office was Byzantine is kept only if that is true of every ledger."""
+    cautions = dict.fromkeys(caution for ledger in ledgers for caution in _list_ledger_cautions(ledger))
+    scenario = ledgers[0].whole
+    has_several_ledgers = len(ledgers) > 1
+
+    has_byzantine_signers = any(isinstance(fault.what, RelayFault) and fault.what.signers for fault in scenario.faults)
+    if has_byzantine_signers or (has_several_ledgers and any(map(byzantine_offices, ledgers))):
         cautions.pop(NOBODY_LIED, None)
-    if len(parts) > 1 and not links_promise(whole):
+    if has_several_ledgers and not links_promise(scenario):
         cautions[KEYS_BEYOND] = None
-    return tuple(map(str, sorted(cautions, key=lambda caution: caution in {BEYOND, NOBODY_LIED})))
+
+    # The cautions about the fault bound come last.
+    sorted_cautions = sorted(cautions, key=lambda caution: caution in {BEYOND, NOBODY_LIED})
+    return tuple(map(str, sorted_cautions))
 
 
-def _ledger_run(part: Result) -> LedgerRun:
-    scenario = part.scenario
+def _summarise_ledger(result: Result) -> LedgerRun:
+    scenario = result.scenario
     return LedgerRun(
         name=scenario.ledger,
         offices=tuple(office.code for office in scenario.offices),
         model=scenario.consensus.name,
         governance=scenario.governance.model,
-        verdict=WORDS[part.finding] if part.verdicts else "nothing-to-judge",
-        trace_sha256=part.digest,
-        metrics=tuple(map(_measured, part.measurements)),
+        verdict=WORDS[result.finding] if result.verdicts else "nothing-to-judge",
+        trace_sha256=result.digest,
+        metrics=tuple(map(_summarise_metric, result.measurements)),
     )
 
 
@@ -300,23 +310,29 @@ def _ledger_run(part: Result) -> LedgerRun:
 def summarise(
     result: Result, origin: MadeFrom, differs: Differs | None, run: RunFacts | None = None, causes: Causes | None = None
 ) -> Summary:
-    """The summary of a run, the same to the byte for the same arguments. Pass `run` and `causes` if they are known."""
+    """Summarise a run. Equal arguments give equal bytes. Pass `run` and `causes` if they are already computed."""
     run = run or RunFacts(result)
     scenario = result.scenario
-    parts = ledgers_of(scenario)
-    written = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
-    ledgers = run.parts.values() or (run,)
-    lost = (said for one in ledgers for said in lost_vote_notices(one.scenario, one.trace, one.lost_votes))
-    skipped_us = _skipped_us(next(iter(result.parts.values()), result))
+    ledger_scenarios = ledgers_of(scenario)
+    expectation_findings = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
+    ledger_runs = run.parts.values() or (run,)
+    lost_vote_messages = (
+        notice
+        for ledger in ledger_runs
+        for notice in lost_vote_notices(ledger.scenario, ledger.trace, ledger.lost_votes)
+    )
+    first_ledger = next(iter(result.parts.values()), result)
+    skipped_us = _sum_skipped_time(first_ledger)  # all ledgers of a run skip together
     draft = draft_of(run)
     answer = answer_of(run, causes, draft)
+
     return Summary(
         schema=FORMAT,
         note=note_of((result.scenario,), is_live=result.live is not None),
         title=scenario.title,
         description=scenario.description,
         answer=answer,
-        ledgers=tuple(map(_ledger_run, result.parts.values())),
+        ledgers=tuple(map(_summarise_ledger, result.parts.values())),
         links=links_measured(run),
         fits=fits_measured(result),
         registry=registry_measured(result),
@@ -328,54 +344,57 @@ def summarise(
         duration_us=scenario.duration_us,
         offices=tuple(office.code for office in scenario.offices),
         model=models_of(scenario),
-        governance="+".join(part.governance.model for part in parts),
+        governance="+".join(ledger.governance.model for ledger in ledger_scenarios),
         promise=promise_of_models(scenario),
-        cautions=(*_cautions_of_all(parts), *map(str, cost_remarks(result))),
-        expectations=Counts(*(written.count(finding) for finding in Finding)),
-        steps=tuple(_step(step, run.results[step.id]) for step in scenario.steps),
-        checks=tuple(_judged(verdict) for verdict in _expectations_first(result.verdicts)),
-        metrics=tuple(_measured(one) for one in result.measurements),
+        cautions=(*_merge_cautions(ledger_scenarios), *map(str, cost_remarks(result))),
+        expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
+        steps=tuple(_summarise_step(step, run.results[step.id]) for step in scenario.steps),
+        checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),
+        metrics=tuple(_summarise_metric(measurement) for measurement in result.measurements),
         messages=dict(sorted(result.trace.counts.items())),
         trace_sha256=result.digest,
         differs=differs,
-        faults=tuple(_faults(run)),
-        live=None if result.live is None else _live(result.live),
-        lost_votes=tuple(vote for one in ledgers for vote in one.lost_votes),
-        notices=tuple(map(str, (*lost, *skip_notices(skipped_us, result.ended_at_us)))),
+        faults=tuple(_summarise_faults(run)),
+        live=None if result.live is None else _summarise_lateness(result.live),
+        lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.lost_votes),
+        notices=tuple(map(str, (*lost_vote_messages, *skip_notices(skipped_us, result.ended_at_us)))),
         skipped_us=skipped_us,
         timeline=build_timeline(run, draft.steps, answer.step),
         measures=describe_measures(run),
     )
 
 
-def _skipped_us(ledger: Result) -> Micros | None:
-    """All ledgers of a run skip together."""
+def _sum_skipped_time(ledger: Result) -> Micros | None:
+    """Sum the quiet time that the simulation skipped. Return None if `skip_quiet` is off or the run is live."""
     if not ledger.scenario.skip_quiet or ledger.live is not None:
         return None
     skips = ledger.trace.only(QuietSkipped)
-    return sum(min(one.until, ledger.ended_at_us) - now for now, one in skips if type(one) is QuietSkipped)
+    return sum(min(skip.until, ledger.ended_at_us) - now for now, skip in skips if type(skip) is QuietSkipped)
 
 
 def together(runs: Sequence[Summary]) -> Summaries:
-    """Several summaries as one document. The verdict is the worst of them."""
-    found = {run.verdict for run in runs}
-    worst: VerdictWord = next((word for word in _WORST_FIRST if word in found), "nothing-to-judge")
+    """Combine several summaries into one document, whose verdict is the worst of theirs."""
+    verdicts = {run.verdict for run in runs}
+    worst: VerdictWord = next((verdict for verdict in _WORST_FIRST if verdict in verdicts), "nothing-to-judge")
     note = runs[0].note if runs else SIMULATED
     return Summaries(schema=FORMAT_OF_SEVERAL, note=note, verdict=worst, runs=tuple(runs))
 
 
-def _live(live: LiveRun) -> PlayedLive:
-    late = live.lateness
+def _summarise_lateness(live: LiveRun) -> PlayedLive:
+    lateness = live.lateness
     return PlayedLive(
-        speed=str(live.speed), late_us=late.worst_us, late_at_us=late.worst_at, late_allowed_us=late.allowed_us
+        speed=str(live.speed),
+        late_us=lateness.worst_us,
+        late_at_us=lateness.worst_at,
+        late_allowed_us=lateness.allowed_us,
     )
 
 
-def _expectations_first(verdicts: Iterable[Verdict]) -> list[Verdict]:
+def _sort_expectations_first(verdicts: Iterable[Verdict]) -> list[Verdict]:
     return sorted(verdicts, key=lambda verdict: verdict.built_in)
 
 
-def _judged(verdict: Verdict) -> Judged:
+def _summarise_check(verdict: Verdict) -> Judged:
     return Judged(
         id=verdict.id,
         kind=verdict.kind,
@@ -390,24 +409,24 @@ def _judged(verdict: Verdict) -> Judged:
         built_in=verdict.built_in,
         why=verdict.why,
         workstream=verdict.workstream,
-        evidence=tuple(Evidence(at, msgspec.to_builtins(event)) for at, event in verdict.evidence),
+        evidence=tuple(Evidence(at_us, msgspec.to_builtins(event)) for at_us, event in verdict.evidence),
     )
 
 
-def _step(step: Step, result: StepResult) -> StepTaken:
+def _summarise_step(step: Step, result: StepResult) -> StepTaken:
     return StepTaken(
         id=step.id, say=step.say, outcome=result.outcome, reason=result.reason, decided_us=result.decided_us
     )
 
 
-def _faults(run: RunFacts) -> Iterator[FaultStruck]:
-    spans = {one.fault.id: (one.from_us, one.ended_us, one.targets) for one in reversed(run.faults)}
+def _summarise_faults(run: RunFacts) -> Iterator[FaultStruck]:
+    first_spans = {span.fault.id: (span.from_us, span.ended_us, span.targets) for span in reversed(run.faults)}
     for fault in run.scenario.faults:
-        began, ended, offices = spans.get(fault.id, (None, None, ()))
-        yield FaultStruck(id=fault.id, say=fault.say, began_us=began, ended_us=ended, offices=offices)
+        began_us, ended_us, offices = first_spans.get(fault.id, (None, None, ()))
+        yield FaultStruck(id=fault.id, say=fault.say, began_us=began_us, ended_us=ended_us, offices=offices)
 
 
-def _measured(measurement: Measurement) -> Measured:
+def _summarise_metric(measurement: Measurement) -> Measured:
     return Measured(
         name=measurement.name,
         unit=measurement.unit,
@@ -420,5 +439,5 @@ def _measured(measurement: Measurement) -> Measured:
 
 
 def number(exact: Fraction) -> int | float:
-    """The number JSON can carry: whole, or the nearest double, which is the same on every machine."""
+    """Convert a fraction to a JSON number: an integer, or the nearest double, which is the same on every machine."""
     return exact.numerator if exact.denominator == 1 else exact.numerator / exact.denominator

@@ -1,20 +1,20 @@
-"""Terminal output of a run: answer, timeline, what does not hold, measures, and the command to reproduce it."""
+"""Format the terminal output of a run: answer, timeline, failed checks, metrics, and the command to reproduce it.
 
-from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain
+The functions return blocks of text and print nothing. `terminal_answer` formats the questions and their answers.
+"""
+
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
 from msgspec import Struct
-from msgspec.structs import replace
 
-from ipchain.answers.layout import GROUNDS_SHOWN, Explained, explained, layout_of
-from ipchain.answers.model import Answer, Asked, StepLine, as_text
+from ipchain.answers.model import Answer
 from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span
-from ipchain.report.document.terminal import BLANK, Tone, count_columns, labelled
+from ipchain.report.document.blocks import Block, Hanging, Paragraph, Span
+from ipchain.report.document.terminal import BLANK, Tone, labelled
 from ipchain.report.folder import PAGE, Outcome
 from ipchain.report.markdown import (
     ENDED,
@@ -28,14 +28,22 @@ from ipchain.report.markdown import (
 )
 from ipchain.report.measures import MeasureLine, name_topic
 from ipchain.report.summary import Judged, Summary, VerdictWord, shows_a_break
+from ipchain.report.terminal_answer import (
+    compute_id_width,
+    format_answers,
+    format_grounds,
+    format_labelled_text,
+    format_remarks,
+    format_steps,
+)
+from ipchain.report.terminal_answer import question_lines as question_lines  # noqa: PLC0414 - moved
 from ipchain.report.timeline.condense import condense
-from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal, list_footnotes
+from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.clauses import answer_clause, question_clause
-from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.moments import format_run_time, wall
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
@@ -49,18 +57,17 @@ TONES: Final[dict[VerdictWord, Tone]] = {
     "nothing-to-judge": "doubt",
 }
 
-_SHORT: Final[dict[VerdictWord, str]] = {**VERDICTS, "does-not-hold": "NOT HELD"}
-_ROW_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
-_WIDEST_NAME: Final = 36
-_LABEL_WIDTH: Final = 8
+_SHORT_VERDICT_LABELS: Final[dict[VerdictWord, str]] = {**VERDICTS, "does-not-hold": "NOT HELD"}
+_DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
 
 
 class ShownRun(Struct, frozen=True):
-    """One finished run as the terminal shows it. `reproduce` is the command that makes it again.
+    """A finished run, with all that the terminal prints about it.
 
-    `language` is that of the page; the answer follows it.
+    `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
+    the HTML report, and the answer is printed in it too. `diagram` has the messages that led to a violation.
     """
 
     summary: Summary
@@ -72,278 +79,260 @@ class ShownRun(Struct, frozen=True):
     diagram: Diagram | None = None
 
 
-def header(scenario: Scenario, version: str, played: str = "simulated", signatures: str = "ideal") -> Paragraph:
-    """Say what is run: version, transport, seed, offices, models, real signatures if any, and overrides."""
-    parts = [
-        f"ipchain {version}",
-        played,
-        f"seed {scenario.seed}",
-        format_count(len(scenario.offices), "office"),
-        *(
-            [f"{one.name}: {one.consensus.name}" for one in scenario.ledgers]
-            or (scenario.consensus.name, scenario.governance.model)
-        ),
-        *(["Ed25519 keys"] if signatures == "ed25519" else []),
-        *scenario.overrides,
-    ]
-    return Paragraph(" · ".join(parts), "strong")
+def header(scenario: Scenario, version: str, run_mode: str = "simulated", signatures: str = "ideal") -> Paragraph:
+    """Describe what is run: version, transport, seed, offices, models, real signatures if any, and overrides."""
+    fields = [f"ipchain {version}", run_mode, f"seed {scenario.seed}", format_count(len(scenario.offices), "office")]
+    if scenario.ledgers:
+        fields += [f"{ledger.name}: {ledger.consensus.name}" for ledger in scenario.ledgers]
+    else:
+        fields += [scenario.consensus.name, scenario.governance.model]
+    if signatures == "ed25519":
+        fields.append("Ed25519 keys")
+    fields += scenario.overrides
+    return Paragraph(" · ".join(fields), "strong")
 
 
-def one_run(shown: ShownRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
-    """Format one run: answer, timeline, grounds, the checks that need attention (all if `verbose`), measures.
+def one_run(run: ShownRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
+    """Format a single run: answer, timeline, grounds, the checks that need attention (all if `verbose`), and metrics.
 
-    `head` is its header. A failed check is followed by its requirement.
+    `head` is the run's header line, which is printed after the metrics.
     """
-    summary, language = shown.summary, shown.language
-    timeline = summary.timeline
-    if timeline is not None and not verbose:
-        timeline = condense(timeline, _MAX_TIMELINE_ROWS)
+    summary = run.summary
+    yield from _end_section(list(format_answers(summary.answer, run.language)))
+    yield from _end_section(list(_format_timeline_and_grounds(summary, run.language, verbose=verbose)))
+    if summary.answer and verbose:
+        yield from _end_section(list(format_steps(summary.answer.steps, run.language)))
 
-    parts = (
-        _format_answers(summary.answer, language),
-        chain(
-            format_for_terminal(timeline, language, more="" if verbose else english("more-rows")) if timeline else (),
-            _format_grounds(summary.answer, timeline, language, verbose=verbose),
-        ),
-        _format_steps(summary.answer.steps, language) if summary.answer and verbose else (),
-    )
-    for part in parts:
-        if blocks := list(part):
-            yield from (*blocks, BLANK)
-
-    checks = [check for check in summary.checks if verbose or _is_remarkable(check)]
-    yield from _checks(checks, verbose=verbose, whole=True)
+    checks = _select_checks(summary, verbose=verbose)
+    yield from _format_checks(checks, verbose=verbose, explain_failures=True)
     if checks:
         yield BLANK
-    if shown.diagram and (verbose or not shown.diagram.is_expected):
-        yield from diagram_lines(shown.diagram, shown.language)
+    if run.diagram and (verbose or not run.diagram.is_expected):
+        yield from diagram_lines(run.diagram, run.language)
         yield BLANK
-    yield from _format_measures(summary.measures, language)
+
+    yield from _format_measures(summary.measures, run.language)
     if head:
         yield Hanging("  ", Span(head.text, "faint"))
-    extent = (
-        f"{format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)} {how_played(summary.live)}"
-    )
-    took = wall(shown.took_us)
-    ran = english("ran", extent=extent, took=took) if verbose else english("ran-more", extent=extent, took=took)
-    yield Hanging("  ", Span(" ".join((ran, *summary.cautions, summary.note)), "faint"))
-    yield from _remarks(shown)
+    yield _format_duration_and_cautions(run, verbose=verbose)
+    yield from _format_closing_notes(run)
 
 
-def one_of_several(shown: ShownRun, *, verbose: int, before: ShownRun | None = None) -> Iterator[Block]:
-    """A run among others: its answer, its verdict, and what does not hold.
+def one_of_several(run: ShownRun, *, verbose: int, before: ShownRun | None = None) -> Iterator[Block]:
+    """Format one run of a batch briefly: its answer, its verdict, and the checks that need attention.
 
-    The ground, refusals and remarks are left out if the run `before` was of the same scenario and had the same.
+    `before` is the previous run. If it had the same scenario, grounds, refusals and remarks, they are not repeated.
     """
-    summary, answer = shown.summary, shown.summary.answer
-    origin = summary.made_from
-    name = f"{escape_controls(origin.scenario)} · seed {origin.seed}"
-    if answer is not None:
-        yield labelled(f"{name}: ", "faint", _first_line(answer, shown.language))
-        if verbose or before is None or _details(before.summary) != _details(summary):
-            yield _labelled(
-                question_clause("label-because").text(shown.language), answer.law.in_language(shown.language)
-            )
-            yield from _format_steps(answer.steps, shown.language) if verbose else _format_failed_steps(shown)
-            yield from _format_remarks(answer.left_out + answer.remarks, shown.language)
-    counts = expected(summary, shown.language)
-    yield labelled(f"{headword(summary):<16}", _tone(summary), f"{name:<40} {counts} · {shown.folder}")
-    wanted = [check for check in summary.checks if verbose or _is_remarkable(check)]
-    yield from _checks(wanted, verbose=verbose)
-    if shown.diagram and verbose:
-        yield from diagram_lines(shown.diagram, shown.language)
-    yield from _notices(summary)
-    if wanted:
-        yield Paragraph(f"  Reproduce: {shown.reproduce}", "faint")
+    summary = run.summary
+    title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
+    if summary.answer is not None:
+        yield labelled(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
+        if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
+            yield from _format_answer_details(run, summary.answer, verbose=verbose)
+
+    expectations = expected(summary, run.language)
+    yield labelled(f"{headword(summary):<16}", _choose_tone(summary), f"{title:<40} {expectations} · {run.folder}")
+
+    checks = _select_checks(summary, verbose=verbose)
+    yield from _format_checks(checks, verbose=verbose)
+    if run.diagram and verbose:
+        yield from diagram_lines(run.diagram, run.language)
+    yield from _format_notices(summary)
+    if checks:
+        yield Paragraph(f"  Reproduce: {run.reproduce}", "faint")
 
 
 def diagram_lines(diagram: Diagram, language: Language = ENGLISH) -> Iterator[Paragraph]:
-    """The messages that led to a violation."""
+    """Format the messages that led to a violation."""
     for line, tone in diagram.lines(language):
-        yield Paragraph(f"  {line}", _ROW_TONES[tone])
+        yield Paragraph(f"  {line}", _DIAGRAM_TONES[tone])
 
 
-def failures(shown: ShownRun) -> Iterator[Block]:
-    """What `--quiet` leaves: nothing for a run that holds, unless its register failed unexpectedly."""
-    summary = shown.summary
+def failures(run: ShownRun) -> Iterator[Block]:
+    """Format a run for `--quiet`: nothing if it completed and holds, unless its register failed unexpectedly."""
+    summary = run.summary
     warnings = [alert for alert in find_run_alerts(summary) if not alert.is_error]
-    if summary.verdict in ("holds", "nothing-to-judge") and summary.ended == "completed" and not warnings:
+    has_passed = summary.verdict in ("holds", "nothing-to-judge") and summary.ended == "completed"
+    if has_passed and not warnings:
         return
-    yield from one_of_several(shown, verbose=0)
-    yield from (Paragraph(f"  {warning.message}", "bad") for warning in warnings)
+
+    yield from one_of_several(run, verbose=0)
+    for warning in warnings:
+        yield Paragraph(f"  {warning.message}", "bad")
 
 
-def conclusion(runs: Sequence[ShownRun], verdict: VerdictWord, code: int) -> Iterator[Block]:
-    """The last lines: the verdict, where to read on, the command, the exit code. A failed register comes last."""
+def conclusion(runs: Sequence[ShownRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+    """Format the last lines of the output: the verdict and the exit code, then any failure of a register."""
     if len(runs) == 1:
-        shown, summary = runs[0], runs[0].summary
-        place = shown.folder / PAGE
-        yield labelled(f"  {headword(summary):<14}", _tone(summary), f"  {expected(summary, shown.language)} · {place}")
-        yield Paragraph(f"  Reproduce: {shown.reproduce}        exit {code}")
-        if summary.answer is not None and summary.answer.register != "whole":
-            yield Paragraph(summary.answer.sentences[0].in_language(shown.language), "bad")
-        return
-    summaries = [shown.summary for shown in runs]
-    holding = sum(summary.verdict == "holds" for summary in summaries)
-    failed = failed_registers(summaries, runs[0].language)
-    word = next((headword(one) for one in summaries if one.has_failed), "") if verdict != "does-not-hold" else ""
-    holds = f"the checks hold in {holding} of {len(runs)} runs" if failed else f"{holding} of {len(runs)} runs hold"
+        yield from _conclude_single_run(runs[0], exit_code)
+    else:
+        yield from _conclude_batch(runs, verdict, exit_code)
+
+
+def _conclude_single_run(run: ShownRun, exit_code: int) -> Iterator[Block]:
+    summary = run.summary
+    expectations = expected(summary, run.language)
+    yield labelled(f"  {headword(summary):<14}", _choose_tone(summary), f"  {expectations} · {run.folder / PAGE}")
+    yield Paragraph(f"  Reproduce: {run.reproduce}        exit {exit_code}")
+    if summary.answer is not None and summary.answer.register != "whole":
+        yield Paragraph(summary.answer.sentences[0].in_language(run.language), "bad")
+
+
+def _conclude_batch(runs: Sequence[ShownRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+    summaries = [run.summary for run in runs]
+    passed_count = sum(summary.verdict == "holds" for summary in summaries)
+    register_failures = failed_registers(summaries, runs[0].language)
+    label = _choose_batch_label(summaries, verdict)
+
     yield BLANK
-    yield labelled(
-        f"{word or VERDICTS[verdict]:<16}", "bad" if failed else TONES[verdict], f"{holds}        exit {code}"
-    )
-    if failed:
-        yield Paragraph(failed, "bad")
+    if register_failures:
+        tally = f"the checks hold in {passed_count} of {len(runs)} runs"
+        yield labelled(f"{label:<16}", "bad", f"{tally}        exit {exit_code}")
+        yield Paragraph(register_failures, "bad")
+    else:
+        tally = f"{passed_count} of {len(runs)} runs hold"
+        yield labelled(f"{label:<16}", TONES[verdict], f"{tally}        exit {exit_code}")
 
 
-def _tone(summary: Summary) -> Tone:
-    """A failed register is never shown as success, even if the file expected it."""
+def _choose_batch_label(summaries: Sequence[Summary], verdict: VerdictWord) -> str:
+    """Choose the label of the overall verdict. Unless a check failed, the first failed register gives it."""
+    if verdict == "does-not-hold":
+        return VERDICTS[verdict]
+    failure_labels = (headword(summary) for summary in summaries if summary.has_failed)
+    return next(failure_labels, "") or VERDICTS[verdict]
+
+
+def _choose_tone(summary: Summary) -> Tone:
+    """Choose the verdict's colour. A failed register never looks like success, even if the scenario expected it."""
     return "bad" if summary.has_failed else TONES[summary.verdict]
 
 
-def _is_remarkable(check: Judged) -> bool:
-    return check.needs_attention or shows_a_break(check.kind, check.verdict)
+def _end_section(blocks: Sequence[Block]) -> Sequence[Block]:
+    """Append a blank line, unless the section is empty."""
+    return (*blocks, BLANK) if blocks else ()
 
 
-def _first_line(answer: Answer, language: Language) -> Paragraph:
-    return Paragraph(answer.text(language), "strong" if answer.register == "whole" else "bad")
+def _format_timeline_and_grounds(summary: Summary, language: Language, *, verbose: int) -> Iterator[Block]:
+    timeline = summary.timeline
+    if timeline is not None and not verbose:
+        timeline = condense(timeline, _MAX_TIMELINE_ROWS)
+    if timeline:
+        yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
+    yield from format_grounds(summary.answer, timeline, language, verbose=verbose)
 
 
-def question_lines(asked: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
-    """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
-    question = explained(asked)
-    yield from _format_question(question, language)
-    yield from _format_explanation(_unfold(question) if verbose else question, language)
+def _format_headline(answer: Answer, language: Language) -> Paragraph:
+    is_register_intact = answer.register == "whole"
+    return Paragraph(answer.text(language), "strong" if is_register_intact else "bad")
 
 
-def _format_question(question: Explained, language: Language) -> Iterator[Block]:
-    yield Hanging("", question.question.in_language(language))
-    yield Hanging("", Span(as_text(question.answer, language), "strong"))
+def _format_answer_details(run: ShownRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
+    """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the remarks."""
+    language = run.language
+    yield format_labelled_text(question_clause("label-because").text(language), answer.law.in_language(language))
+    if verbose:
+        yield from format_steps(answer.steps, language)
+    else:
+        yield from _format_failed_steps(run.summary.timeline, language)
+    yield from format_remarks(answer.left_out + answer.remarks, language)
 
 
-def _format_explanation(question: Explained, language: Language) -> Iterator[Block]:
-    for label, texts in question.lines():
-        for index, text in enumerate(texts):
-            yield _labelled("" if index else label.in_language(language).lower(), text.in_language(language))
-
-
-def _unfold(question: Explained) -> Explained:
-    """Show all grounds, and then the ids of the steps on which the answer rests."""
-    first, step_ids = question.because[:GROUNDS_SHOWN], question.because[GROUNDS_SHOWN:]
-    return replace(question, because=(*first, *question.further, *step_ids))
-
-
-def _labelled(label: str, text: Content, width: int = _LABEL_WIDTH) -> Hanging:
-    padding = " " * (width - count_columns(label))
-    return Hanging(Span(f"  {label}{padding}  ", "faint"), text)
-
-
-def _format_answers(answer: Answer | None, language: Language) -> Iterator[Block]:
-    """Format a failure of the register, then each question with its answer."""
-    if answer is None:
-        return
-    layout = layout_of(answer)
-    for sentence in layout.opening:
-        yield Hanging("", Span(sentence.in_language(language), "bad"))
-    for question in layout.questions:
-        yield from _format_question(question, language)
-
-
-def _format_grounds(
-    answer: Answer | None, timeline: Timeline | None, language: Language, *, verbose: int
-) -> Iterator[Block]:
-    """Format the footnotes of the timeline, the grounds and causes of each answer, and the remarks."""
-    for mark, text in list_footnotes(timeline.rows if timeline else (), language):
-        yield _labelled(mark, text)
-    if answer is None:
-        return
-
-    layout = layout_of(answer)
-    for asked, question in zip(answer.questions, layout.questions, strict=True):
-        grounds = _unfold(question) if verbose else replace(question, because=asked.because[:GROUNDS_SHOWN])
-        if len(layout.questions) > 1 and grounds.lines():
-            yield Hanging("  ", question.question.in_language(language))
-        yield from _format_explanation(grounds, language)
-    yield from _format_remarks(answer.left_out + layout.remarks, language)
-
-
-def _format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
-    for remark in remarks:
-        yield _labelled(answer_clause("label-note").text(language), Span(remark.in_language(language), "doubt"))
-
-
-def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:
-    previous_topic = ""
-    for line in lines:
-        label = "" if line.topic == previous_topic else name_topic(line.topic).text(language)
-        previous_topic = line.topic
-        yield _labelled(label, line.text.in_language(language), _TOPIC_WIDTH)
-
-
-def _details(summary: Summary) -> object:
-    """The lines below the answer of a run, without their times, so that two runs can be compared."""
+def _build_details_key(summary: Summary) -> object:
+    """Build a value that is equal for two runs if the lines below their headlines differ at most in their times."""
     answer = summary.answer
     if answer is None:
         return None
-    steps = [(step.step, step.became) for step in answer.steps if step.tone in ("refused", "open")]
-    return summary.made_from.scenario, answer.left_out, answer.law, answer.remarks, steps
+    failed_steps = [(step.step, step.became) for step in answer.steps if step.tone in ("refused", "open")]
+    return summary.made_from.scenario, answer.left_out, answer.law, answer.remarks, failed_steps
 
 
-def _format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
-    """List the steps by id, with their outcomes and reason codes."""
-    time_width = max((len(step.when.en) for step in steps), default=0)
-    id_width = min(_WIDEST_NAME, max((len(escape_controls(step.step)) for step in steps), default=0))
-    for step in steps:
-        time = Span(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
-        outcome = Span(step.became.in_language(language), STEP_TONES[step.tone])
-        yield Hanging((time, f"{escape_controls(step.step):<{id_width}}  "), outcome)
-
-
-def _format_failed_steps(shown: ShownRun) -> Iterator[Block]:
-    """List the steps that were refused or never decided, as the timeline words them."""
-    timeline = shown.summary.timeline
-    for row in timeline.rows if timeline else ():
+def _format_failed_steps(timeline: Timeline | None, language: Language) -> Iterator[Block]:
+    """List the steps that were refused or never decided, in the wording of the timeline."""
+    if not timeline:
+        return
+    for row in timeline.rows:
         if row.kind == "step" and row.tone in ("refused", "open"):
-            yield _labelled(
-                format_run_time(row.at_us), Span(row.text.in_language(shown.language), STEP_TONES[row.tone])
-            )
+            time = format_run_time(row.at_us)
+            yield format_labelled_text(time, Span(row.text.in_language(language), STEP_TONES[row.tone]))
 
 
-def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> Iterator[Block]:
-    width = min(_WIDEST_NAME, max((len(escape_controls(check.id)) for check in checks), default=0))
+def _select_checks(summary: Summary, *, verbose: int) -> list[Judged]:
+    """Select the checks that need attention or saw a violation, or all if `verbose`."""
+    if verbose:
+        return list(summary.checks)
+    return [check for check in summary.checks if check.needs_attention or shows_a_break(check.kind, check.verdict)]
+
+
+def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: bool = False) -> Iterator[Block]:
+    """Format one line per check. With `explain_failures`, a failed check is followed by its requirement."""
+    id_width = compute_id_width(check.id for check in checks)
     for check in checks:
-        is_expected_break = check.verdict == "holds" and shows_a_break(check.kind, check.verdict)
-        word = f"  {'BROKE' if is_expected_break else _SHORT[check.verdict]:<10}  "
-        tone = "bad" if is_expected_break else TONES[check.verdict]
-        mark = "  (should)" if check.severity == "should" and check.verdict != "holds" else ""
-        line = f"  line {check.line}" if check.line and check.verdict != "holds" else ""
-        label = (Span(word, tone), f"{escape_controls(check.id):<{width}}  ")
-        yield Hanging(label, (check.observed, Span(f"{mark}{line}", "faint")))
-        if verbose or (whole and check.verdict == "does-not-hold"):
+        yield _format_check(check, id_width)
+        if verbose or (explain_failures and check.verdict == "does-not-hold"):
             yield Hanging(Span("              required: ", "faint"), Span(check.required, "faint"))
         if verbose > 1 and check.why:
             yield Hanging(Span("              why: ", "faint"), Span(check.why, "faint"))
 
 
-def _notices(summary: Summary) -> Iterator[Block]:
+def _format_check(check: Judged, id_width: int) -> Hanging:
+    is_expected_violation = check.verdict == "holds" and shows_a_break(check.kind, check.verdict)
+    verdict_label = "BROKE" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
+    tone = "bad" if is_expected_violation else TONES[check.verdict]
+    label = (Span(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
+
+    suffix = ""
+    if check.verdict != "holds":
+        if check.severity == "should":
+            suffix += "  (should)"
+        if check.line:
+            suffix += f"  line {check.line}"
+    return Hanging(label, (check.observed, Span(suffix, "faint")))
+
+
+def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:
+    """Format the main metrics. Only the first line of each topic is labelled."""
+    previous_topic = ""
+    for line in lines:
+        label = "" if line.topic == previous_topic else name_topic(line.topic).text(language)
+        previous_topic = line.topic
+        yield format_labelled_text(label, line.text.in_language(language), _TOPIC_WIDTH)
+
+
+def _format_duration_and_cautions(run: ShownRun, *, verbose: int) -> Hanging:
+    summary = run.summary
+    ended_at = format_run_time(summary.ended_at_us)
+    planned_duration = format_run_time(summary.duration_us)
+    extent = f"{ended_at} of {planned_duration} {how_played(summary.live)}"
+    wall_time = wall(run.took_us)
+
+    if verbose:
+        sentence = english("ran", extent=extent, took=wall_time)
+    else:
+        sentence = english("ran-more", extent=extent, took=wall_time)
+    return Hanging("  ", Span(" ".join((sentence, *summary.cautions, summary.note)), "faint"))
+
+
+def _format_notices(summary: Summary) -> Iterator[Block]:
     for notice in summary.notices:
         yield Hanging("  ", Span(notice, "doubt"))
 
 
-def _remarks(shown: ShownRun) -> Iterator[Block]:
-    summary = shown.summary
-    yield from _notices(summary)
+def _format_closing_notes(run: ShownRun) -> Iterator[Block]:
+    """Format the notices, the lag of a live run, an early end, and how the folder relates to an earlier one."""
+    summary = run.summary
+    yield from _format_notices(summary)
     if summary.live is not None:
         yield Paragraph(f"  {lateness(summary.live)}", "doubt" if summary.live.was_late else "faint")
     if summary.ended in ENDED:
         yield Paragraph(f"  {ENDED[summary.ended]}", "doubt")
-    match shown.outcome:
+
+    match run.outcome:
         case "identical":
-            yield Paragraph("  " + english("identical-run", folder=shown.folder), "faint")
+            yield Paragraph("  " + english("identical-run", folder=run.folder), "faint")
         case "replaced":
-            yield Paragraph("  " + english("replaced-run", folder=shown.folder), "faint")
+            yield Paragraph("  " + english("replaced-run", folder=run.folder), "faint")
         case "new" | "beside":
             pass
     if summary.differs is not None:
-        what = differences(summary.differs.what)
-        yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=what), "faint")
+        difference = differences(summary.differs.what)
+        yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=difference), "faint")

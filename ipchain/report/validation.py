@@ -1,4 +1,7 @@
-"""The output of `ipchain validate`: published value, our value, difference, tolerance and verdict."""
+"""Format the output of `ipchain validate`, which repeats published measurements in the simulator.
+
+Each row compares a published value with ours, and gives the deviation, the tolerance and the verdict.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, TextIO
@@ -17,66 +20,68 @@ _TONES: Final[Mapping[Finding, Tone]] = {
     Finding.DOES_NOT_HOLD: "bad",
     Finding.NOT_TESTED: "doubt",
 }
-_HEAD: Final = ("published", "ours", "deviation", "tolerance")
+_COLUMN_HEADINGS: Final = ("published", "ours", "deviation", "tolerance")
 
 
 def begun(measurement: Measurement) -> Iterator[Block]:
-    """The heading of a measurement, with its source."""
+    """Format the heading of a measurement, with its source and conditions."""
     yield Paragraph(f"{measurement.name}  {measurement.title}", "strong")
     yield Paragraph(f"    Source: {measurement.source}.", "faint")
     yield Paragraph(f"    How: {measurement.conditions}.", "faint")
 
 
 def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[Row | Standing], None]:
-    """A callback that prints a measurement's progress at growing intervals."""
-    rows = 0
+    """Build a callback that prints a measurement's progress at growing intervals."""
+    finished_rows = 0
 
-    def told(update: Row | Standing, elapsed_us: Micros) -> str:
-        part = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Standing) else ""
-        return f"{format_count(rows, 'figure')}{part} after {wall(elapsed_us)}"
+    def describe(update: Row | Standing, elapsed_us: Micros) -> str:
+        row_progress = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Standing) else ""
+        return f"{format_count(finished_rows, 'figure')}{row_progress} after {wall(elapsed_us)}"
 
-    say = periodic_lines(stream, f"  {measurement.name}", told, first_us=10 * SECOND)
+    print_if_due = periodic_lines(stream, f"  {measurement.name}", describe, first_us=10 * SECOND)
 
     def on_progress(update: Row | Standing) -> None:
-        nonlocal rows
-        rows += isinstance(update, Row)
-        say(update)
+        nonlocal finished_rows
+        if isinstance(update, Row):
+            finished_rows += 1
+        print_if_due(update)
 
     return on_progress
 
 
 def done(rerun: Rerun, took_us: Micros) -> Iterator[Block]:
-    """The table of one measurement, then its verdict."""
-    head, *lines = aligned(Table(("", *_HEAD), [_cells(row) for row in rerun.rows]))
-    yield head
+    """Format the table of one measurement, then its verdict."""
+    heading, *lines = aligned(Table(("", *_COLUMN_HEADINGS), [_format_cells(row) for row in rerun.rows]))
+    yield heading
     for line, row in zip(lines, rerun.rows, strict=True):
         verdict = Span("" if row.finding is Finding.HOLDS else f"  {row.finding.value}", _TONES[row.finding])
         yield Paragraph((line, verdict, Span(row.remark and f"  {row.remark}", "faint")))
-    holding = sum(row.finding is Finding.HOLDS for row in rerun.rows)
-    told = f"  {holding} of {len(rerun.rows)} figures, {wall(took_us)}"
-    yield labelled(f"{rerun.measurement.name}  {rerun.finding.value}", _TONES[rerun.finding], "", told)
+
+    passed_count = sum(row.finding is Finding.HOLDS for row in rerun.rows)
+    tally = f"  {passed_count} of {len(rerun.rows)} figures, {wall(took_us)}"
+    yield labelled(f"{rerun.measurement.name}  {rerun.finding.value}", _TONES[rerun.finding], "", tally)
     yield BLANK
 
 
 def conclusion(reruns: Sequence[Rerun]) -> Paragraph:
-    """How many hold, and which do not."""
-    parts = []
+    """Format the last line, which lists the measurements by verdict."""
+    spans = []
     for finding in Finding:
-        names = ", ".join(one.measurement.name for one in reruns if one.finding is finding)
+        names = ", ".join(rerun.measurement.name for rerun in reruns if rerun.finding is finding)
         if names:
-            parts.append(Span(f"{finding.value}: {names}    ", _TONES[finding]))
-    return Paragraph(tuple(parts))
+            spans.append(Span(f"{finding.value}: {names}    ", _TONES[finding]))
+    return Paragraph(tuple(spans))
 
 
 def as_values(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
-    """The results as JSON values."""
+    """Convert the results to JSON values."""
     return [
         {
-            "name": one.measurement.name,
-            "title": one.measurement.title,
-            "source": one.measurement.source,
-            "conditions": one.measurement.conditions,
-            "verdict": one.finding.value,
+            "name": rerun.measurement.name,
+            "title": rerun.measurement.title,
+            "source": rerun.measurement.source,
+            "conditions": rerun.measurement.conditions,
+            "verdict": rerun.finding.value,
             "rows": [
                 {
                     "what": row.what,
@@ -88,19 +93,19 @@ def as_values(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
                     "verdict": row.finding.value,
                     "remark": row.remark,
                 }
-                for row in one.rows
+                for row in rerun.rows
             ],
         }
-        for one in reruns
+        for rerun in reruns
     ]
 
 
-def _cells(row: Row) -> tuple[str, ...]:
+def _format_cells(row: Row) -> tuple[str, ...]:
     deviation = "" if row.deviation is None else f"{100 * row.deviation:+.1f} %"
-    return (row.what, _figure(row.published, row.unit), _figure(row.ours, row.unit), deviation, row.allowed)
+    return (row.what, _format_value(row.published, row.unit), _format_value(row.ours, row.unit), deviation, row.allowed)
 
 
-def _figure(value: Figure, unit: str) -> str:
+def _format_value(value: Figure, unit: str) -> str:
     if isinstance(value, str):
         return value
     text = f"{value:,.2f}".rstrip("0").rstrip(".") if abs(value) < 1000 else f"{value:,.0f}"

@@ -1,9 +1,9 @@
-"""Checks a certificate file against a consortium's keys, and says what it proves.
+"""Verify a certificate file against a consortium's keys, and explain what it proves.
 
-`verify_certificate` is a pure function of bytes, for the command line, Python and the browser. It never raises
-for what a file contains. Text from a file appears only as a shortened fact on one line.
+`verify_certificate` is a pure function of bytes, for the command line, Python and the browser. No content of a file
+makes it raise. Text from a file is untrusted, so it is truncated and escaped to stay on one line.
 
-Not here: the check itself (`ipchain.interop.consortium_keys`).
+The cryptographic check itself is in `ipchain.interop.consortium_keys`.
 """
 
 import re
@@ -45,21 +45,21 @@ from ipchain.sentences.visible_text import escape_controls
 from ipchain.text_files import text_in
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]
-"""`demonstration`: all signatures fit, but the keys are a run's, with which anybody can sign."""
+"""`demonstration` means that all signatures are valid, but under the keys of a simulation, which anybody can use."""
 
 say: Final = Section("verification")
 
-_LONGEST_TEXT: Final = 200
-_MOST_LISTED: Final = 50
-_OF_A_CHANGED_FILE: Final = frozenset({certificate_file.CUT_SHORT, certificate_file.DAMAGED})
-_DAY: Final = re.compile(r".*_on|day|until")
-"""The fields of acts that hold a date as its ordinal."""
+_MAX_TEXT_LENGTH: Final = 200
+_MAX_LISTED_ITEMS: Final = 50
+_ALTERED_FILE_REASONS: Final = frozenset({certificate_file.CUT_SHORT, certificate_file.DAMAGED})
+_DATE_FIELD: Final = re.compile(r".*_on|day|until")
+"""Matches the names of the fields of acts that hold a date as its ordinal."""
 
 
 class Verification(Struct, frozen=True):
-    """The answer on one certificate. `reason` is a code, empty if all is right.
+    """The result of verifying one certificate. `reason` is the code of a rejection, and otherwise empty.
 
-    `sections` are headings with their sentences. `facts` has plain values, and is empty unless all signatures fit.
+    `sections` are headings with their sentences. `facts` has JSON values, and is empty unless all signatures are valid.
     """
 
     verdict: Verdict
@@ -70,7 +70,7 @@ class Verification(Struct, frozen=True):
 
     @property
     def is_proof(self) -> bool:
-        """True only for a genuine certificate of real offices."""
+        """Whether this is a genuine certificate of real offices."""
         return self.verdict == "genuine"
 
     def __bool__(self) -> bool:
@@ -80,14 +80,14 @@ class Verification(Struct, frozen=True):
         return f"Verification({self.headline})"
 
     def text(self, language: Language = ENGLISH) -> str:
-        """As plain text, one sentence a line."""
+        """Format the result as plain text, with one sentence per line."""
         lines = [self.headline.text(language)]
         for heading, sentences in self.sections:
-            lines += ["", heading.text(language), *(f"- {one.text(language)}" for one in sentences)]
+            lines += ["", heading.text(language), *(f"- {sentence.text(language)}" for sentence in sentences)]
         return "\n".join(lines)
 
     def as_json(self, language: Language = ENGLISH) -> dict[str, object]:
-        """As the values of a JSON document."""
+        """Convert the result to JSON values."""
         return {
             "verdict": self.verdict,
             "reason": self.reason,
@@ -97,9 +97,9 @@ class Verification(Struct, frozen=True):
                 {
                     "id": heading.key,
                     "heading": heading.text(language),
-                    "sentences": [one.text(language) for one in said],
+                    "sentences": [sentence.text(language) for sentence in sentences],
                 }
-                for heading, said in self.sections
+                for heading, sentences in self.sections
             ],
             **self.facts,
         }
@@ -110,60 +110,66 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     try:
         file = read_certificate(certificate)
     except NotRead as error:
-        verdict: Verdict = "not-genuine" if error.reason in _OF_A_CHANGED_FILE else "unreadable"
-        return _refusal(verdict, error.reason)
+        verdict: Verdict = "not-genuine" if error.reason in _ALTERED_FILE_REASONS else "unreadable"
+        return _reject(verdict, error.reason)
+
     if keys is None:
-        return _refusal("unreadable", "no-keys", network=_own(file.network))
+        return _reject("unreadable", "no-keys", network=_sanitize(file.network))
     if len(keys) > MOST_BYTES:
-        return _refusal("unreadable", "keys-too-large")
-    if not any(mark in text_in(keys) for mark in ("ipchain-keys", "ipchain-consortium")):
-        return _refusal("unreadable", "no-keys-file")
+        return _reject("unreadable", "keys-too-large")
+    if not any(marker in text_in(keys) for marker in ("ipchain-keys", "ipchain-consortium")):
+        return _reject("unreadable", "no-keys-file")
     try:
-        known, digits = _keys_in(keys)
+        trusted_keys, keys_fingerprint = _parse_keys(keys)
     except ScenarioError as error:
-        return _refusal("unreadable", "keys-unreadable", problem=_own(error.problems[0].message))
+        return _reject("unreadable", "keys-unreadable", problem=_sanitize(error.problems[0].message))
     except (msgspec.DecodeError, UsageError) as error:
-        return _refusal("unreadable", "keys-unreadable", problem=_own(str(error)))
-    reason = fault_of(file, known)
-    on_keys = (say("keys"), tuple(_on_keys(file, known, digits, reason)))
+        return _reject("unreadable", "keys-unreadable", problem=_sanitize(str(error)))
+
+    reason = fault_of(file, trusted_keys)
+    keys_section = (say("keys"), tuple(_describe_keys(file, trusted_keys, keys_fingerprint, reason)))
     if reason:
         verdict = "not-proven" if reason in {NOT_PROVEN, SIGNER_CHANGED} else "not-genuine"
-        refusal = _refusal(verdict, reason, network=_own(file.network), known=_own(known.network))
-        return structs.replace(refusal, sections=(on_keys,))
+        rejection = _reject(verdict, reason, network=_sanitize(file.network), known=_sanitize(trusted_keys.network))
+        return structs.replace(rejection, sections=(keys_section,))
+
     content = file.certificate.entry.content
     action = action_in(content)
     act = action and part_about(action, file.extract.right)
-    verdict = "demonstration" if known.is_of_a_run else "genuine"
-    on = _date(content.legal_date)
+    is_demonstration = trusted_keys.is_of_a_run
     sections = (
-        (say("would-show" if known.is_of_a_run else "shows"), tuple(_shown(file, known, act))),
-        (say("word", issuer=file.certificate.issuer), tuple(_word_of_issuer(file.extract))),
-        (say("limits"), tuple(_limits(file, known))),
-        on_keys,
+        (say("would-show" if is_demonstration else "shows"), tuple(_describe_proven_facts(file, trusted_keys, act))),
+        (say("word", issuer=file.certificate.issuer), tuple(_describe_extract(file.extract))),
+        (say("limits"), tuple(_describe_limits(file, trusted_keys))),
+        keys_section,
     )
-    headline = say(verdict, office=content.office, day=format_date(on))
-    if act and act.right != file.extract.right:
-        rights = {"right": _quoted(act.right), "division": _quoted(file.extract.right)}
-        entry = headline if known.is_of_a_run else say("only-entry", office=content.office, day=format_date(on))
-        headline = say("of-division", entry=entry, issuer=file.certificate.issuer, **rights)
-    return Verification(verdict, "", headline, sections, _facts(file, known, act, digits))
+
+    verdict = "demonstration" if is_demonstration else "genuine"
+    entry_date = format_date(_to_date(content.legal_date))
+    headline = say(verdict, office=content.office, day=entry_date)
+    if act and act.right != file.extract.right:  # the extract is of a right that was divided from the entry's
+        rights = {"right": _quote(act.right), "division": _quote(file.extract.right)}
+        entry_sentence = headline if is_demonstration else say("only-entry", office=content.office, day=entry_date)
+        headline = say("of-division", entry=entry_sentence, issuer=file.certificate.issuer, **rights)
+    return Verification(verdict, "", headline, sections, _build_json_facts(file, trusted_keys, act, keys_fingerprint))
 
 
 def bytes_of(path: Path) -> bytes:
-    """At most one byte more than a certificate or its keys may have. Raises UsageError."""
+    """Read a certificate or keys file up to one byte beyond the size limit, so that excess shows. Raises UsageError."""
     try:
         with path.open("rb") as file:
             return file.read(MOST_BYTES + 1)
     except OSError as error:
-        raise UsageError(f"{truncate(str(path), _LONGEST_TEXT)} cannot be read: {error.strerror}") from error
+        raise UsageError(f"{truncate(str(path), _MAX_TEXT_LENGTH)} cannot be read: {error.strerror}") from error
 
 
-def _refusal(verdict: Verdict, reason: str, **facts: object) -> Verification:
-    return Verification(verdict, reason, say(verdict, why=say(f"why-{reason}", most=MOST_BYTES >> 20, **facts)))
+def _reject(verdict: Verdict, reason: str, **facts: object) -> Verification:
+    explanation = say(f"why-{reason}", most=MOST_BYTES >> 20, **facts)
+    return Verification(verdict, reason, say(verdict, why=explanation))
 
 
-def _keys_in(raw: bytes) -> tuple[ConsortiumKeys, str]:
-    """The keys, and the fingerprint by which their source confirms them."""
+def _parse_keys(raw: bytes) -> tuple[ConsortiumKeys, str]:
+    """Parse a keys file or a consortium file. Return the keys, and the fingerprint to confirm with their source."""
     text = text_in(raw)
     if text.lstrip().startswith("{"):
         keys = read_keys(raw)
@@ -173,67 +179,86 @@ def _keys_in(raw: bytes) -> tuple[ConsortiumKeys, str]:
 
 
 def fingerprint_of(keys: ConsortiumKeys) -> str:
-    """Sixteen digits that are the same at every office that knows the same members and keys."""
+    """Compute a 16-digit fingerprint, which is equal at all offices that know the same members and keys."""
     return fingerprint(encode(structs.replace(keys, height=None)))
 
 
-def _shown(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None) -> Iterator[Sentence]:
-    """What the signatures of the entry, the votes and the vouchers show."""
-    shown, model = file.certificate, MODELS[keys.model]
-    content, height = shown.entry.content, shown.header.height
-    made = {"office": content.office, "day": format_date(_date(content.legal_date)), "verb": _own(content.kind)}
-    yield say("entry" if act else "other-entry", **made)
-    if particulars := _particulars(act):
+def _describe_proven_facts(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None) -> Iterator[Sentence]:
+    """Describe what the signatures prove: that of the entry, the votes on its block, and the vouchers."""
+    certificate = file.certificate
+    content = certificate.entry.content
+    entry_date = format_date(_to_date(content.legal_date))
+    entry_facts = {"office": content.office, "day": entry_date, "verb": _sanitize(content.kind)}
+    yield say("entry" if act else "other-entry", **entry_facts)
+    if particulars := _describe_particulars(act):
         yield say("particulars", particulars=particulars)
-    place = {"height": height, "network": _own(keys.network)}
+
+    model = MODELS[keys.model]
+    height = certificate.header.height
+    block_facts = {"height": height, "network": _sanitize(keys.network)}
     if model.proves:
-        voters, seats = certified_by(shown.proof), keys.seats_at(height)
-        yield say(
-            "sealed" if seats.hub else "final", **place, offices=voters, share=_share(voters, seats.weights, keys)
-        )
+        voters = certified_by(certificate.proof)
+        seats = keys.seats_at(height)
+        voters_share = _describe_share(voters, seats.weights, keys)
+        yield say("sealed" if seats.hub else "final", **block_facts, offices=voters, share=voters_share)
     else:
-        yield say("said-final", **place, issuer=shown.issuer)
+        yield say("said-final", **block_facts, issuer=certificate.issuer)
+
     vouchers = vouched_by(file, keys)
-    share = _share(vouchers, keys.members[-1].weights, keys)
-    yield say("took-effect" if model.trust == "may lie" else "said-effect", offices=vouchers, share=share)
+    vouchers_share = _describe_share(vouchers, keys.members[-1].weights, keys)
+    is_byzantine_tolerant = model.trust == "may lie"
+    yield say("took-effect" if is_byzantine_tolerant else "said-effect", offices=vouchers, share=vouchers_share)
     yield say("against-the-ledger")
     if keys.history().contested_at(content.office, height):
         yield say("contested", office=content.office)
 
 
-def _share(offices: Iterable[OfficeId], weights: Mapping[OfficeId, int], keys: ConsortiumKeys) -> Sentence:
-    total, of_heads = sum(weights.values()), "of-validators" if keys.other_members else "of-members"
-    return say(of_heads if total == len(weights) else "of-votes", part=sum(weights[one] for one in offices), all=total)
+def _describe_share(offices: Iterable[OfficeId], weights: Mapping[OfficeId, int], keys: ConsortiumKeys) -> Sentence:
+    """Describe the share of these offices: as a head count if every office has one vote, and otherwise in votes."""
+    total_weight = sum(weights.values())
+    if total_weight != len(weights):
+        sentence_key = "of-votes"
+    elif keys.other_members:
+        sentence_key = "of-validators"
+    else:
+        sentence_key = "of-members"
+    return say(sentence_key, part=sum(weights[office] for office in offices), all=total_weight)
 
 
-def _word_of_issuer(extract: Extract) -> Iterator[Sentence]:
-    right = _quoted(extract.right)
-    yield say(
-        "extract", day=format_date(_date(extract.day)), height=extract.height, right=right, kind=_own(extract.kind)
-    )
+def _describe_extract(extract: Extract) -> Iterator[Sentence]:
+    """Describe the register extract, which rests on the issuer's word alone."""
+    right = _quote(extract.right)
+    day = format_date(_to_date(extract.day))
+    yield say("extract", day=day, height=extract.height, right=right, kind=_sanitize(extract.kind))
     if extract.words:
-        yield say("words", words=_quoted(extract.words))
+        yield say("words", words=_quote(extract.words))
+
     owners = (
-        _quoted(party) if part == whole else say("owner-share", party=_quoted(party), part=part, all=whole)
-        for party, part, whole in extract.owners
+        _quote(party)
+        if numerator == denominator
+        else say("owner-share", party=_quote(party), part=numerator, all=denominator)
+        for party, numerator, denominator in extract.owners
     )
     lists: dict[str, Iterable[object]] = {
         "owners": owners,
-        "statuses": (say("status", office=_own(office), state=_own(state)) for office, state in extract.statuses),
-        "licensees": map(_quoted, extract.licensees),
-        "interests": (say("interest", kind=_own(kind), party=_quoted(party)) for kind, party in extract.interests),
-        "frozen": map(_own, extract.frozen_at),
+        "statuses": (
+            say("status", office=_sanitize(office), state=_sanitize(state)) for office, state in extract.statuses
+        ),
+        "licensees": map(_quote, extract.licensees),
+        "interests": (say("interest", kind=_sanitize(kind), party=_quote(party)) for kind, party in extract.interests),
+        "frozen": map(_sanitize, extract.frozen_at),
     }
     for key, items in lists.items():
-        if listed := _listed(items):
-            yield say(key, items=listed)
+        if listed_items := _truncate_list(items):
+            yield say(key, items=listed_items)
     if not extract.is_title_here:
         yield say("title-elsewhere")
 
 
-def _limits(file: CertificateFile, keys: ConsortiumKeys) -> Iterator[Sentence]:
+def _describe_limits(file: CertificateFile, keys: ConsortiumKeys) -> Iterator[Sentence]:
+    """Describe what the certificate does not prove, and which trust it assumes."""
     content = file.certificate.entry.content
-    yield say("later", day=format_date(_date(content.legal_date)))
+    yield say("later", day=format_date(_to_date(content.legal_date)))
     yield say(f"trust-{keys.model}" if MODELS[keys.model].trust != "may lie" else "trust-two-thirds")
     if content.payload.startswith(CONFIDENTIAL_PREFIX):
         yield say("confidential")
@@ -241,8 +266,10 @@ def _limits(file: CertificateFile, keys: ConsortiumKeys) -> Iterator[Sentence]:
     yield say("around")
 
 
-def _on_keys(file: CertificateFile, keys: ConsortiumKeys, digits: str, reason: str) -> Iterator[Sentence]:
-    yield say("checked-with", network=_own(keys.network), fingerprint=digits)
+def _describe_keys(
+    file: CertificateFile, keys: ConsortiumKeys, keys_fingerprint: str, reason: str
+) -> Iterator[Sentence]:
+    yield say("checked-with", network=_sanitize(keys.network), fingerprint=keys_fingerprint)
     if keys.is_of_a_run:
         yield say("keys-of-a-run")
         return
@@ -254,78 +281,90 @@ def _on_keys(file: CertificateFile, keys: ConsortiumKeys, digits: str, reason: s
         yield say("keys-older")
 
 
-def _fields(act: Struct | None) -> dict[str, Any]:
-    """The fields of an act that say something."""
+def _collect_fields(act: Struct | None) -> dict[str, Any]:
+    """Collect the non-empty fields of an act, with ordinals converted to dates and an assigned share to a fraction."""
     fields = {} if act is None else structs.asdict(act)
     if isinstance(act, Assign):
-        part, whole = fields.pop("share_numerator"), fields.pop("share_denominator")
-        fields["share"] = str(Fraction(part, whole)) if whole and part != whole else ""
-    # Whether an office accepts, or decides against the right, is said also if it is false.
-    kept = {name: value for name, value in fields.items() if value or name in {"accept", "upheld", "exclusive"}}
-    return {name: _date(value) if _DAY.fullmatch(name) else value for name, value in kept.items()}
+        numerator = fields.pop("share_numerator")
+        denominator = fields.pop("share_denominator")
+        is_partial = denominator and numerator != denominator
+        fields["share"] = str(Fraction(numerator, denominator)) if is_partial else ""
+
+    # These flags are informative even if they are false.
+    flags = {"accept", "upheld", "exclusive"}
+    stated_fields = {name: value for name, value in fields.items() if value or name in flags}
+    return {name: _to_date(value) if _DATE_FIELD.fullmatch(name) else value for name, value in stated_fields.items()}
 
 
-def _particulars(act: Struct | None) -> tuple[Sentence, ...]:
+def _describe_particulars(act: Struct | None) -> tuple[Sentence, ...]:
     return tuple(
-        say("particular", name=name.replace("_", "-"), value=_value(value)) for name, value in _fields(act).items()
+        say("particular", name=name.replace("_", "-"), value=_format_value(value))
+        for name, value in _collect_fields(act).items()
     )
 
 
-def _value(value: object) -> object:
+def _format_value(value: object) -> object:
     match value:
         case bool():
             return say("yes" if value else "no")
         case date():
             return format_date(value)
         case str():
-            return _quoted(value)
+            return _quote(value)
         case tuple():
-            return say("several", items=_listed(map(_value, value)))
+            return say("several", items=_truncate_list(map(_format_value, value)))
         case Struct():
-            return say("group", particulars=_particulars(value))
+            return say("group", particulars=_describe_particulars(value))
         case _:
             return value
 
 
-def _facts(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None, digits: str) -> dict[str, object]:
-    shown, extract = file.certificate, file.extract
-    content = shown.entry.content
+def _build_json_facts(
+    file: CertificateFile, keys: ConsortiumKeys, act: Struct | None, keys_fingerprint: str
+) -> dict[str, object]:
+    certificate = file.certificate
+    extract = file.extract
+    content = certificate.entry.content
     facts = {
         "network": keys.network,
         "model": keys.model,
-        "keys": {"fingerprint": digits, "height": keys.height, "of_a_run": keys.is_of_a_run},
-        "issuer": shown.issuer,
-        "as_of": _date(content.legal_date),
+        "keys": {"fingerprint": keys_fingerprint, "height": keys.height, "of_a_run": keys.is_of_a_run},
+        "issuer": certificate.issuer,
+        "as_of": _to_date(content.legal_date),
         "entry": {
-            "digest": shown.entry.name,
+            "digest": certificate.entry.name,
             "office": content.office,
             "reference": content.reference,
             "act": content.kind,
-            "particulars": _fields(act),
-            "contested": keys.history().contested_at(content.office, shown.header.height),
+            "particulars": _collect_fields(act),
+            "contested": keys.history().contested_at(content.office, certificate.header.height),
         },
-        "block": {"height": shown.header.height, "signed_by": certified_by(shown.proof)},
+        "block": {"height": certificate.header.height, "signed_by": certified_by(certificate.proof)},
         "vouched_by": vouched_by(file, keys),
-        "word_of_issuer": structs.asdict(extract) | {"day": _date(extract.day)},
+        "word_of_issuer": structs.asdict(extract) | {"day": _to_date(extract.day)},
     }
-    plain: dict[str, object] = msgspec.json.decode(msgspec.json.encode(facts))
-    return plain
+    json_facts: dict[str, object] = msgspec.json.decode(msgspec.json.encode(facts))
+    return json_facts
 
 
-def _listed(items: Iterable[object]) -> tuple[object, ...]:
-    every = tuple(items)
-    rest = len(every) - _MOST_LISTED
-    return (*every[:_MOST_LISTED], say("more", count=rest)) if rest > 0 else every
+def _truncate_list(items: Iterable[object]) -> tuple[object, ...]:
+    all_items = tuple(items)
+    omitted_count = len(all_items) - _MAX_LISTED_ITEMS
+    if omitted_count <= 0:
+        return all_items
+    return (*all_items[:_MAX_LISTED_ITEMS], say("more", count=omitted_count))
 
 
-def _own(text: str) -> str:
-    return escape_controls(truncate(text, _LONGEST_TEXT))
+def _sanitize(text: str) -> str:
+    return escape_controls(truncate(text, _MAX_TEXT_LENGTH))
 
 
-def _quoted(text: str) -> Sentence:
-    """The marks of quotation are escaped, so that the text cannot end its own."""
-    return say("quoted", text=_own(text).translate({ord(mark): f"\\{mark}" for mark in '"\u201c\u201d'}))
+def _quote(text: str) -> Sentence:
+    """Quote untrusted text. Its own quotation marks are escaped, so that it cannot close the quotation."""
+    escapes = {ord(mark): f"\\{mark}" for mark in '"\u201c\u201d'}
+    return say("quoted", text=_sanitize(text).translate(escapes))
 
 
-def _date(ordinal: int) -> date:
+def _to_date(ordinal: int) -> date:
+    """Convert an ordinal to a date, clamped to the calendar's range."""
     return date.fromordinal(min(max(1, ordinal), date.max.toordinal()))

@@ -1,6 +1,7 @@
-"""The catalogue as a page uses it: sentences by `section.key`, and times, numbers and dates in one language.
+"""Localize the text of a report page: sentences from the message catalogue, and times, numbers and dates.
 
-Results are plain text, which the renderer escapes. If a fact is `Markup`, the result is escaped `Markup`.
+A sentence has the key `section.name`, and its `facts` are the values for its placeholders. Results are plain text,
+which the renderer escapes. If any fact is `Markup`, the result is `Markup` and already escaped.
 """
 
 from collections.abc import Iterable, Mapping
@@ -23,90 +24,104 @@ from ipchain.sentences.visible_text import escape_controls
 
 @cache
 def facts_of(key: str) -> frozenset[str]:
-    """The facts that the sentence `section.key` takes."""
-    return frozenset(fact for fact, _ in PLACEHOLDER.findall(template(ENGLISH, *key.split(".", 1))))
+    """Find the names of the placeholders in the sentence `section.name`."""
+    english_template = template(ENGLISH, *key.split(".", 1))
+    return frozenset(placeholder for placeholder, _ in PLACEHOLDER.findall(english_template))
 
 
 def quoted(text: str) -> Markup:
-    """Mark a title as an English quotation. `Words.say` accepts the result as a fact."""
+    """Mark up a title as an English citation. `Localizer.say` accepts the result as a fact."""
     return Markup('<cite lang="en">{}</cite>').format(escape_controls(text))
 
 
 class Localizer:
-    """The words of one language."""
+    """Formats text in one language. Most methods are named after the kind of value that they format."""
 
     def __init__(self, language: Language) -> None:
         self.language = language
 
     def say(self, key: str, **facts: str | int) -> str:
-        """Fill in the sentence for a key. A missing key, or a missing or surplus fact, is a bug in ipchain."""
+        """Fill in the sentence with this key. A missing key, or a missing or surplus fact, is a bug in ipchain."""
+        placeholders = facts_of(key)
+        if placeholders != set(facts):
+            raise InvariantViolation("words.facts-fit", key=key, wanted=sorted(placeholders), given=sorted(facts))
+
         section, _, name = key.partition(".")
-        wanted = facts_of(key)
-        if wanted != set(facts):
-            raise InvariantViolation("words.facts-fit", key=key, wanted=sorted(wanted), given=sorted(facts))
-        counted = {fact: Count(one) if isinstance(one, int) else one for fact, one in facts.items()}
-        said = Section(section)(name, **counted)
-        has_markup = any(isinstance(one, Markup) for one in facts.values())
-        return said.html(self.language) if has_markup else said.text(self.language)
+        values = {fact: Count(value) if isinstance(value, int) else value for fact, value in facts.items()}
+        sentence = Section(section)(name, **values)
+        if any(isinstance(value, Markup) for value in facts.values()):
+            return sentence.html(self.language)
+        return sentence.text(self.language)
 
     def word(self, kind: str, code: str) -> str:
-        """A word of a closed list, such as the `verb` `assign`."""
+        """Translate a code from a fixed vocabulary, such as the code `assign` of the kind `verb`."""
         return word(self.language, kind, code)
 
     def units(self, notation: str) -> str:
-        """An amount such as `3 months` or `95 %`, with the units of this language."""
+        """Translate the units in an amount such as `3 months` or `95 %`."""
         return translate_units(notation, self.language)
 
     def said(self, sentence: LocalizedText) -> str:
-        """A sentence made from the run, in this language."""
+        """Return this language's version of a text that was generated from the run."""
         return sentence.in_language(self.language)
 
-    def name(self, names: Mapping[str, str], otherwise: str) -> str:
-        """A name that is kept in several languages, such as that of an office."""
-        return names.get(self.language) or translated(otherwise, self.language)
+    def name(self, names_by_language: Mapping[str, str], fallback: str) -> str:
+        """Choose this language's version of a name, such as an office's. If there is none, translate `fallback`."""
+        return names_by_language.get(self.language) or translated(fallback, self.language)
 
     def time(self, moment_us: Micros) -> str:
-        """A time in the run, the same in every language: `2:31`, `1:00:05`."""
+        """Format a time since the start of the run, the same in every language: `2:31`, `1:00:05`."""
         return format_run_time(moment_us)
 
     def moment(self, moment_us: Micros) -> str:
-        """A moment of the run to the millisecond: `2:30.368`."""
-        return f"{format_run_time(moment_us)}.{moment_us % SECOND // 1000:03}"
+        """Format a time since the start of the run with milliseconds: `2:30.368`."""
+        milliseconds = moment_us % SECOND // 1000
+        return f"{format_run_time(moment_us)}.{milliseconds:03}"
 
-    def length(self, length_us: Micros) -> str:
-        """A length of time, as exact as it is useful: `0.412 s`, `31 s`, `3 min 5 s`."""
-        seconds = length_us // SECOND
-        if seconds < 60:
-            digits = 3 if seconds < 10 else 1
-            return self.units(f"{length_us / SECOND:.{digits}f}".rstrip("0").rstrip(".") + " s")
-        minutes, rest = divmod(seconds, 60)
-        return self.units(f"{minutes} min {rest} s" if rest else f"{minutes} min")
+    def length(self, duration_us: Micros) -> str:
+        """Format a duration, with fewer decimals the longer it is: `0.412 s`, `31 s`, `3 min 5 s`."""
+        total_seconds = duration_us // SECOND
+        if total_seconds < 60:
+            decimals = 3 if total_seconds < 10 else 1
+            seconds_text = f"{duration_us / SECOND:.{decimals}f}".rstrip("0").rstrip(".")
+            return self.units(f"{seconds_text} s")
+
+        minutes, seconds = divmod(total_seconds, 60)
+        return self.units(f"{minutes} min {seconds} s" if seconds else f"{minutes} min")
 
     def number(self, value: Fraction | float) -> str:
-        """A count with thousands separators, or a figure with four significant digits."""
+        """Format a number with thousands separators. A non-integer below 1,000 gets four significant digits."""
         if value == int(value):
             return f"{int(value):,}"
-        figure = float(value)
-        return f"{figure:.4g}" if abs(figure) < 1000 else f"{figure:,.0f}"
+        float_value = float(value)
+        return f"{float_value:.4g}" if abs(float_value) < 1000 else f"{float_value:,.0f}"
 
     def size(self, size_bytes: float) -> str:
-        """An amount of data with three significant digits: `12.3 GB`."""
-        short = float(f"{size_bytes:.3g}")
-        each, unit = next((one for one in (*LARGE_SIZES, (1_000, "KB")) if short >= one[0]), (1, "B"))
-        return self.units(f"{self.number(short / each)}\N{NO-BREAK SPACE}{unit}")
+        """Format an amount of data with three significant digits: `12.3 GB`."""
+        rounded_bytes = float(f"{size_bytes:.3g}")
+        unit_bytes, unit = _choose_size_unit(rounded_bytes)
+        return self.units(f"{self.number(rounded_bytes / unit_bytes)}\N{NO-BREAK SPACE}{unit}")
 
     def share(self, value: Fraction | float) -> str:
-        """A share of 1 in per cent: `33.3 %`, in Chinese `33.3%`."""
+        """Format a fraction of 1 as a percentage: `33.3 %`, in Chinese `33.3%`."""
         return self.units(f"{100 * float(value):.1f}\N{NO-BREAK SPACE}%")
 
     def date(self, day: date) -> str:
-        """A date of the calendar: `9 November 2025`, `2025年11月9日`."""
+        """Format a calendar date: `9 November 2025`, `2025年11月9日`."""
         return self.say("language.date", day=day.day, month=day.month, year=str(day.year))
 
     def list(self, items: Iterable[str]) -> str:
-        """Several items in one line: `EM, RU`, in Chinese `EM、RU`."""
+        """Join the items with the language's comma: `EM, RU`, in Chinese `EM、RU`."""
         return self.say("language.comma").join(items)
 
-    def sentences(self, *said: str) -> str:
+    def sentences(self, *sentences: str) -> str:
         """Join the non-empty sentences with the language's space."""
-        return self.say("language.space").join(sentence for sentence in said if sentence)
+        return self.say("language.space").join(sentence for sentence in sentences if sentence)
+
+
+def _choose_size_unit(size_bytes: float) -> tuple[int, str]:
+    """Choose the largest unit that does not exceed this size. Return its number of bytes and its symbol."""
+    for unit_bytes, symbol in (*LARGE_SIZES, (1_000, "KB")):
+        if size_bytes >= unit_bytes:
+            return unit_bytes, symbol
+    return 1, "B"

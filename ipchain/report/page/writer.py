@@ -1,4 +1,4 @@
-"""What a section writes with: its own sentences, the names of the run's offices and parties, and tables."""
+"""Localize one section of a report page: its sentences, its tables, and the names of offices and parties."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
@@ -12,23 +12,28 @@ _Item = TypeVar("_Item")
 
 
 class SectionLocalizer(Localizer):
-    """The words of one language for one section of the catalogue. Without `head`, codes stand for names."""
+    """A localizer for one section of the message catalogue.
+
+    `head` supplies the names of the run's offices and parties. Without it, their codes are shown.
+    """
 
     def __init__(self, language: Language, section: str, head: Head | Named | None = None) -> None:
         super().__init__(language)
         self._section = section
-        offices, parties = (head.offices, head.parties) if head else ((), ())
+        offices = head.offices if head else ()
+        parties = head.parties if head else ()
         self._offices = {
-            one.code: one.name if language == ENGLISH else self.name(one.names, one.name) for one in offices
+            office.code: office.name if language == ENGLISH else self.name(office.names, office.name)
+            for office in offices
         }
-        self._parties = {one.id: one.name.removesuffix("(invented)").strip() or one.id for one in parties}
+        self._parties = {party.id: party.name.removesuffix("(invented)").strip() or party.id for party in parties}
 
     def __call__(self, key: str, /, **facts: str | int) -> str:
-        """The sentence `key` of this section, or `section.key` of another."""
+        """Fill in the sentence `key` of this section. A key of the form `section.name` refers to another section."""
         return self.say(key if "." in key else f"{self._section}.{key}", **facts)
 
     def has(self, key: str) -> bool:
-        """True if this section has the sentence."""
+        """Return whether this section has a sentence with this key."""
         return find(ENGLISH, self._section, key) is not None
 
     def table(
@@ -40,37 +45,42 @@ class SectionLocalizer(Localizer):
         attributes: Callable[[_Item], Mapping[str, str]] = lambda _: {},
         **columns: Callable[[_Item], Content],
     ) -> Table:
-        """One row for each item. A column is named by the key of its heading, with `_` for `-`."""
-        every = tuple(items)
-        head = [self(key.replace("_", "-")) for key in columns]
-        rows = [[cell(item) for cell in columns.values()] for item in every]
-        return Table(head, rows, name, caption, attributes=[attributes(item) for item in every])
+        """Build a table with one row per item.
+
+        Each further keyword defines a column. Its name is the key of the heading, with `_` for `-`, and its value
+        formats an item's cell. `attributes` gives the HTML attributes of an item's row.
+        """
+        all_items = tuple(items)
+        headings = [self(key.replace("_", "-")) for key in columns]
+        rows = [[format_cell(item) for format_cell in columns.values()] for item in all_items]
+        return Table(headings, rows, name, caption, attributes=[attributes(item) for item in all_items])
 
     def office(self, code: str) -> str:
-        """The name of an office; its code where it has none."""
+        """Return the name of an office, or its code if it has none."""
         return self._offices.get(code) or code
 
     def offices(self, codes: Iterable[str]) -> str:
-        """Several offices in one line."""
+        """Join the names of these offices into one line."""
         return self.list(map(self.office, codes))
 
     def party(self, name: str) -> str:
-        """The name of a party, without the remark that it is invented; its id where it has none."""
+        """Return the name of a party without the suffix "(invented)", or its id if it has no name."""
         return self._parties.get(name, name)
 
     def owners(self, owners: Iterable[tuple[str, int, int]]) -> str:
-        """Owners in one line, each with its share where there are several."""
-        held = tuple(owners)
-        if len(held) == 1:
-            return self.party(held[0][0])
-        return self.list(f"{self.party(party)} {part}/{whole}" for party, part, whole in held)
+        """Join the names of the owners into one line. Co-owners are followed by their shares."""
+        shares = tuple(owners)
+        if len(shares) == 1:
+            sole_owner, _, _ = shares[0]
+            return self.party(sole_owner)
+        return self.list(f"{self.party(owner)} {numerator}/{denominator}" for owner, numerator, denominator in shares)
 
     def status(self, code: str) -> str:
-        """The word for the state of a right. An unknown or empty state is returned unchanged."""
+        """Translate the state of a right. An unknown or empty state is returned unchanged."""
         return self(f"status.{code}") if find(ENGLISH, "status", code) else code
 
     def doubt(self, confidence: str) -> Content:
-        """The mark that follows a legal answer of this confidence; none if it is empty or `verified`."""
+        """Build the caveat that follows a legal answer of this confidence. Return None if it is empty or `verified`."""
         if confidence in {"", "verified"}:
             return None
         return " ", Span(self(f"legal.{confidence}"), "doubt" if confidence == "unverified" else "doubt slight")

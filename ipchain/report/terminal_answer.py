@@ -1,0 +1,111 @@
+"""Format the answer of a run for the terminal: each question with its answer, grounds and causes, and the steps."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.answers.layout import GROUNDS_SHOWN, Explained, explained, layout_of
+from ipchain.answers.model import Answer, Asked, StepLine, as_text
+from ipchain.report.document.blocks import Block, Content, Hanging, Span
+from ipchain.report.document.terminal import count_columns
+from ipchain.report.timeline.layout import STEP_TONES, list_footnotes
+from ipchain.report.timeline.model import Timeline
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.clauses import answer_clause
+from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.visible_text import escape_controls
+
+_MAX_ID_WIDTH: Final = 36
+_LABEL_WIDTH: Final = 8
+
+
+def question_lines(question: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
+    """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
+    explanation = explained(question)
+    yield from _format_question(explanation, language)
+    if verbose:
+        explanation = _expand_grounds(explanation)
+    yield from _format_explanation(explanation, language)
+
+
+def format_answers(answer: Answer | None, language: Language) -> Iterator[Block]:
+    """Format any failure of the register, then each question with its answer."""
+    if answer is None:
+        return
+    layout = layout_of(answer)
+    for sentence in layout.opening:
+        yield Hanging("", Span(sentence.in_language(language), "bad"))
+    for explanation in layout.questions:
+        yield from _format_question(explanation, language)
+
+
+def format_grounds(
+    answer: Answer | None, timeline: Timeline | None, language: Language, *, verbose: int
+) -> Iterator[Block]:
+    """Format the footnotes of the timeline, the grounds and causes of each answer, and the remarks."""
+    rows = timeline.rows if timeline else ()
+    for footnote_mark, text in list_footnotes(rows, language):
+        yield format_labelled_text(footnote_mark, text)
+    if answer is None:
+        return
+
+    layout = layout_of(answer)
+    for question, explanation in zip(answer.questions, layout.questions, strict=True):
+        if verbose:
+            grounds = _expand_grounds(explanation)
+        else:
+            grounds = replace(explanation, because=question.because[:GROUNDS_SHOWN])
+        if len(layout.questions) > 1 and grounds.lines():
+            yield Hanging("  ", explanation.question.in_language(language))
+        yield from _format_explanation(grounds, language)
+    yield from format_remarks(answer.left_out + layout.remarks, language)
+
+
+def format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
+    """Format each remark as a note."""
+    for remark in remarks:
+        label = answer_clause("label-note").text(language)
+        yield format_labelled_text(label, Span(remark.in_language(language), "doubt"))
+
+
+def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
+    """List the steps by id, with their outcomes and reason codes."""
+    time_width = max((len(step.when.en) for step in steps), default=0)
+    id_width = compute_id_width(step.step for step in steps)
+    for step in steps:
+        time = Span(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
+        outcome = Span(step.became.in_language(language), STEP_TONES[step.tone])
+        yield Hanging((time, f"{escape_controls(step.step):<{id_width}}  "), outcome)
+
+
+def format_labelled_text(label: str, text: Content, label_width: int = _LABEL_WIDTH) -> Hanging:
+    """Format a text with a faint label in the left margin."""
+    padding = " " * (label_width - count_columns(label))
+    return Hanging(Span(f"  {label}{padding}  ", "faint"), text)
+
+
+def compute_id_width(ids: Iterable[str]) -> int:
+    """Compute the width of a column of ids: that of the longest, up to a limit."""
+    max_length = max((len(escape_controls(identifier)) for identifier in ids), default=0)
+    return min(_MAX_ID_WIDTH, max_length)
+
+
+def _format_question(explanation: Explained, language: Language) -> Iterator[Block]:
+    yield Hanging("", explanation.question.in_language(language))
+    yield Hanging("", Span(as_text(explanation.answer, language), "strong"))
+
+
+def _format_explanation(explanation: Explained, language: Language) -> Iterator[Block]:
+    """Format the grounds and causes. Only the first line of each group carries the group's label."""
+    for group_label, texts in explanation.lines():
+        for index, text in enumerate(texts):
+            label = group_label.in_language(language).lower() if index == 0 else ""
+            yield format_labelled_text(label, text.in_language(language))
+
+
+def _expand_grounds(explanation: Explained) -> Explained:
+    """Include all grounds, followed by the ids of the steps on which the answer rests."""
+    main_grounds = explanation.because[:GROUNDS_SHOWN]
+    step_ids = explanation.because[GROUNDS_SHOWN:]
+    return replace(explanation, because=(*main_grounds, *explanation.further, *step_ids))
