@@ -1,4 +1,7 @@
-"""What is owed on a right in one register on one day, and what falls due next: one account for each followed duty."""
+"""Compute what is owed on a right in one register on a given day, and what falls due next.
+
+There is one account for each fee or royalty that the register tracks.
+"""
 
 from collections.abc import Iterator
 from datetime import date
@@ -17,15 +20,20 @@ from ipchain.rights.right import Right
 from ipchain.rights.royalties import Balance, balance, split
 
 AccountState = Literal["upcoming", "due", "overdue", "missed", "none", "unknown", "running", "stopped"]
-"""A fee is `upcoming`, `due`, `overdue` with a surcharge, or `missed` so that the part has ended; `none` is to come, or
-its days are `unknown`. A royalty is `running` or `stopped`."""
+"""The state of a fee or a royalty.
+
+A fee is `upcoming`, `due`, `overdue` (with a surcharge) or `missed` (so that the part has ended). It is `none` if no
+instalment is to come, and `unknown` if its dates are. A royalty is `running` or `stopped`.
+"""
 
 
 class Account(Struct, frozen=True):
-    """One duty. `owed` has what each creditor can claim today; that of a fee is the office. None: an unknown amount.
+    """The account of one duty. An amount of None is unknown.
 
-    The days and `amount` are those of the next instalment, or of the missed one. `ended_on` is the first day without
-    the right after a default, or without the royalty. `after_end` was charged or paid for the time after the right.
+    `owed` lists what each creditor can claim today; the creditor of a fee is the office. `amount` and the dates are
+    those of the next instalment, or of the missed one. `plain_until` is the last day without a surcharge. `ended_on` is
+    the first day without the right after a default, or without the royalty. `after_end` is what was charged or paid for
+    the time after the right ended.
     """
 
     office: OfficeId
@@ -49,72 +57,87 @@ class Account(Struct, frozen=True):
 
 
 def accounts_of(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
-    """The accounts in the register of this law's office, in order of entry."""
+    """Yield the right's accounts in the register of this law's office, in order of entry."""
     part = right.part(law.office, on)
     for duty in right.items.duties:
         if duty.office != law.office:
             continue
-        if duty.royalty is not None and (now := balance(duty, right, on, law.profile)):
-            yield _of_royalty(duty, duty.royalty, right, now)
-        elif duty.royalty is None and part is not None and right.kind in law.kinds:
+        if duty.royalty is not None:
+            if royalty_balance := balance(duty, right, on, law.profile):
+                yield _build_royalty_account(duty, duty.royalty, right, royalty_balance)
+        elif part is not None and right.kind in law.kinds:
             schedule = Schedule(duty.name, right, replace(part, lapse=None), law)
             if schedule.exists:
-                yield _of_fee(duty, schedule, part, on)
+                yield _build_fee_account(duty, schedule, part, on)
 
 
-def _of_fee(duty: Duty, schedule: Schedule, part: RegisterPart, on: date) -> Account:
-    """Nothing is owed once the part has ended: a fee is no debt."""
-    right, one = schedule.right, next_due(duty, schedule)
-    amounts = [paid.amount for paid in right.items.payments if (paid.office, paid.duty) == (duty.office, duty.name)]
+def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: date) -> Account:
+    """Build the account of a fee. Nothing is owed once the part has ended, because a fee is not a debt."""
+    right = schedule.right
+    instalment = next_due(duty, schedule)
+    paid_amounts = [
+        payment.amount for payment in right.items.payments if (payment.office, payment.duty) == (duty.office, duty.name)
+    ]
+    total_paid = None if None in paid_amounts else sum(filter(None, paid_amounts))
     is_known = schedule.is_known or not part.is_live
     account = Account(
-        duty.office,
-        right.id,
-        duty.name,
-        duty.reference,
-        "none" if is_known else "unknown",
-        tuple(party for party, _, _ in right.title.owners()),
-        ((duty.office, 0 if is_known else None),),
-        schedule.law.value(CURRENCY) or "",
-        None if None in amounts else sum(filter(None, amounts)),
+        office=duty.office,
+        right=right.id,
+        duty=duty.name,
+        reference=duty.reference,
+        state="none" if is_known else "unknown",
+        debtors=tuple(party for party, _, _ in right.title.owners()),
+        owed=((duty.office, 0 if is_known else None),),
+        currency=schedule.law.value(CURRENCY) or "",
+        paid=total_paid,
     )
+    if instalment is None:
+        return account
+
     if duty.name == RENEWAL_FEE:
-        is_missed = not part.has_lapsed and part.state in {State.EXPIRED, State.CEASED}
-        is_missed = is_missed and one is not None and part.stays[-1].since > one.last_day
+        has_expired = not part.has_lapsed and part.state in {State.EXPIRED, State.CEASED}
+        is_missed = has_expired and part.stays[-1].since > instalment.last_day
     else:
         is_missed = part.has_lapsed and part.lapse is not None and part.lapse.duty == duty.name
-    if one is None or not (part.is_live or is_missed):
+    if not part.is_live and not is_missed:
         return account
-    if part.is_live and on > one.last_day:  # proceedings have kept the part beyond its term
+    if part.is_live and on > instalment.last_day:  # proceedings have kept the part alive beyond its term
         return replace(account, state="unknown", owed=((duty.office, None),))
-    days = {"due_on": one.due_on, "plain_until": one.plain_until, "last_day": one.last_day}
-    account = replace(account, amount=one.amount, surcharge=one.surcharge, **days)
+
+    account = replace(
+        account,
+        amount=instalment.amount,
+        surcharge=instalment.surcharge,
+        due_on=instalment.due_on,
+        plain_until=instalment.plain_until,
+        last_day=instalment.last_day,
+    )
     if is_missed:
-        return replace(
-            account, state="missed", ended_on=right.for_office(part.office, on, schedule.law.profile).ended_on(part)
-        )
-    if on < one.due_on:
+        ended_on = right.for_office(part.office, on, schedule.law.profile).ended_on(part)
+        return replace(account, state="missed", ended_on=ended_on)
+    if on < instalment.due_on:
         return replace(account, state="upcoming")
-    return replace(account, state="due" if on <= one.plain_until else "overdue", owed=((duty.office, one.price(on)),))
+    state = "due" if on <= instalment.plain_until else "overdue"
+    return replace(account, state=state, owed=((duty.office, instalment.price(on)),))
 
 
-def _of_royalty(duty: Duty, royalty: Royalty, right: Right, now: Balance) -> Account:
-    """Each creditor has got its share of every payment."""
-    is_after_end = now.right_ended_on is not None and now.right_ended_on <= (now.stopped_on or date.max)
+def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: Balance) -> Account:
+    """Build the account of a royalty, assuming that each creditor has received its share of every payment."""
+    outlasted_right = current.right_ended_on is not None and current.right_ended_on <= (current.stopped_on or date.max)
     return Account(
-        duty.office,
-        right.id,
-        duty.name,
-        duty.reference,
-        "running" if now.stopped_on is None else "stopped",
-        (now.licence.licensee,),
-        tuple(split(now.owed, royalty, now.licence.licensor).items()),
-        royalty.currency,
-        now.paid,
-        royalty.amount,
-        due_on=now.next_due,
-        ended_on=now.stopped_on,
-        right_ended_on=now.right_ended_on if is_after_end else None,
-        after_end=max(now.charged, now.paid) - now.earned if is_after_end else 0,
-        overpaid=max(now.paid - now.charged, 0),
+        office=duty.office,
+        right=right.id,
+        duty=duty.name,
+        reference=duty.reference,
+        state="running" if current.stopped_on is None else "stopped",
+        debtors=(current.licence.licensee,),
+        owed=tuple(split(current.owed, royalty, current.licence.licensor).items()),
+        currency=royalty.currency,
+        paid=current.paid,
+        amount=royalty.amount,
+        due_on=current.next_due,
+        ended_on=current.stopped_on,
+        right_ended_on=current.right_ended_on if outlasted_right else None,
+        after_end=max(current.charged, current.paid) - current.earned if outlasted_right else 0,
+        overpaid=max(current.paid - current.charged, 0),
     )

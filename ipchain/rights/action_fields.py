@@ -1,4 +1,7 @@
-"""The fields of an act as a person or a program gives them: a share is one value, and a field may be left out."""
+"""Build an action from the fields that a user or a program supplies.
+
+Unlike in the encoded action, a share is a single fraction, and any field may be omitted.
+"""
 
 from collections.abc import Mapping
 from fractions import Fraction
@@ -8,28 +11,41 @@ from typing import Any, Final, get_args, get_origin, get_type_hints
 
 from ipchain.rights.actions import VERBS, Action
 
-_OF_SHARE: Final = ("share_numerator", "share_denominator")
+_SHARE_FIELDS: Final = ("share_numerator", "share_denominator")
 
 
 def fields_of(verb: str) -> dict[str, Any]:
-    """The type of each field, by its name."""
-    named = (("share", Fraction) if name in _OF_SHARE else (name, kind) for name, kind in _types(verb).items())
-    return dict(named)
+    """Return the type of each field of this verb's action, by field name."""
+    fields: dict[str, Any] = {}
+    for name, field_type in _get_field_types(verb).items():
+        if name in _SHARE_FIELDS:
+            fields["share"] = Fraction
+        else:
+            fields[name] = field_type
+    return fields
 
 
-def action_with(verb: str, given: Mapping[str, Any]) -> Action:
-    """The action with these fields. An absent share is the whole, and any other absent field is empty."""
-    values = {**given, **dict(zip(_OF_SHARE, given.get("share", 1).as_integer_ratio(), strict=True))}
-    return VERBS[verb](**{name: values.get(name, _empty(kind)) for name, kind in _types(verb).items()})
+def action_with(verb: str, fields: Mapping[str, Any]) -> Action:
+    """Build the action with these fields. An omitted share is 1, and any other omitted field is empty."""
+    numerator, denominator = fields.get("share", 1).as_integer_ratio()
+    values = {**fields, "share_numerator": numerator, "share_denominator": denominator}
+    arguments = {
+        name: values.get(name, _get_empty_value(field_type)) for name, field_type in _get_field_types(verb).items()
+    }
+    return VERBS[verb](**arguments)
 
 
 @cache
-def _types(verb: str) -> Mapping[str, Any]:
+def _get_field_types(verb: str) -> Mapping[str, Any]:
     return get_type_hints(VERBS[verb])
 
 
 @cache
-def _empty(kind: Any) -> Any:
-    if NoneType in get_args(kind):
+def _get_empty_value(field_type: Any) -> Any:
+    if NoneType in get_args(field_type):
         return None
-    return () if get_origin(kind) is tuple else kind() if kind in {int, bool} else ""
+    if get_origin(field_type) is tuple:
+        return ()
+    if field_type in {int, bool}:
+        return field_type()
+    return ""

@@ -1,13 +1,14 @@
-"""The actions on rights, one per verb, and their canonical encoding.
+"""The actions on rights, one per verb, and their canonical encoding. `acts` maps each to the rule that judges it.
 
 A transaction carries a verb (`kind`) and bytes (`payload`). Actions hold only strings and integers, so their encoding
 is canonical: a share is two integers, a term three. Values are validated at execution, where an invalid action is
 refused with a receipt. An action may carry confidential contents (`confidential_action`), which do not affect it.
 
-A field that came with a later edition of the law stands last and is left out at its default, so that older entries keep
-their bytes. A default that was always written is a `default_factory`, which is never left out.
+A field that a later edition of the law added comes last, and is omitted from the encoding at its default, so that older
+entries keep their bytes. A default that has always been encoded is declared as a `default_factory`, which is never
+omitted.
 
-Not here: what an act means (`acts`).
+Throughout, `part_of` lists Nice classes, and a date is its proleptic Gregorian ordinal.
 """
 
 import re
@@ -25,9 +26,9 @@ _NO_RIGHT: Final = RightId("")
 _NOBODY: Final = PartyId("")
 
 Awaits = tuple[tuple[OfficeId, str], ...]
-"""Offices, each with `advertise` or `grant`: it does that by an entry of its own, and not at once."""
+"""Pairs of an office and a step, `advertise` or `grant`, which that office takes by a later entry and not at once."""
 Homes = tuple[tuple[PartyId, str], ...]
-"""Parties, each with the only state to which it has a link. An entry states them where a treaty may ask."""
+"""Pairs of a party and the only state to which it is connected, for treaties that limit who may hold a right."""
 
 
 class Register(Struct, frozen=True, array_like=True, tag=70, omit_defaults=True):
@@ -98,7 +99,10 @@ class Assign(Struct, frozen=True, array_like=True, tag=73, omit_defaults=True):
 
 
 class RoyaltyTerms(Struct, frozen=True, array_like=True):
-    """An amount for each period, also for `beyond` after the right. `shared`: what co-owners agreed, if they did."""
+    """A royalty: `amount` falls due `every` period, and continues for the period `beyond` after the right has ended.
+
+    `shared` is whether the co-owners agreed to share it, or None if they made no agreement.
+    """
 
     amount: int
     currency: str
@@ -216,7 +220,7 @@ class HandOver(Struct, frozen=True, array_like=True, tag=350):
 
 
 class Received(Struct, frozen=True, array_like=True, tag=351):
-    """The canonical bytes of an action under its verb, which the office received on an earlier day (an ordinal)."""
+    """An envelope for an action that the office received on an earlier `day` (an ordinal): its verb and bytes."""
 
     verb: str
     action: bytes
@@ -224,7 +228,7 @@ class Received(Struct, frozen=True, array_like=True, tag=351):
 
 
 RECEIVED_PREFIX: Final = encode(Received("", b"", 0))[:4]
-"""The first bytes of such a payload. No plain action starts with them."""
+"""The first bytes of a `Received` payload. No plain action starts with them."""
 
 
 class Challenge(Struct, frozen=True, array_like=True, tag=330):
@@ -409,11 +413,11 @@ class HeldPledge(Struct, frozen=True, array_like=True):
 
 
 class Particulars(Struct, frozen=True, array_like=True):
-    """What the edition 2027-01 keeps of an existing right besides its `Holding`.
+    """The further details of an existing right, besides its `Holding`, that are kept since the edition 2027-01.
 
-    It ranks from the ordinal `ranks_from` through the priority of `priority_of`. It is a Madrid designation if
-    `basic_mark` names a right of the office `basic_at`. Neither right needs to be on the ledger. `licence_goods` has
-    the classes of each of its licences, or is empty.
+    The right claims the priority of `priority_of`, and ranks from the ordinal `ranks_from`. It is a Madrid designation
+    if `basic_mark` names a right of the office `basic_at`. Neither of those rights needs to be on the ledger.
+    `licence_goods` has the classes of each of its licences, or is empty.
     """
 
     right: RightId
@@ -433,7 +437,7 @@ class Import(Struct, frozen=True, array_like=True, tag=85, omit_defaults=True):
 
     @property
     def right(self) -> RightId:
-        """Empty: the entry is about many rights."""
+        """Always empty, because an import concerns many rights."""
         return RightId("")
 
 
@@ -490,7 +494,7 @@ def encode_action(action: Action) -> tuple[str, bytes]:
 
 
 def request_bytes(request: object) -> int:
-    """The size of a client's request. `awaits` and `homes` count only when they are stated."""
+    """Compute the size of a client's request in bytes. `awaits` and `homes` count only if they are not empty."""
     has_later_fields = isinstance(request, Register | Extend | Assign)
     return size_bytes(without_empty(request, ("awaits", "homes")) if has_later_fields else request)
 
@@ -503,8 +507,8 @@ def decode_envelope(payload: bytes) -> ConfidentialAction | Received:
 def decode_action(kind: str, payload: bytes) -> Action:
     """Decode an action. Raises EncodingError."""
     if payload.startswith((CONFIDENTIAL_PREFIX, RECEIVED_PREFIX)):
-        enclosing = decode_envelope(payload)
-        if enclosing.verb != kind:
-            raise EncodingError(f"an entry to {kind} encloses one to {enclosing.verb}")
-        payload = enclosing.action
+        envelope = decode_envelope(payload)
+        if envelope.verb != kind:
+            raise EncodingError(f"an entry to {kind} encloses one to {envelope.verb}")
+        payload = envelope.action
     return decode_under(kind, payload, ALL_VERBS)

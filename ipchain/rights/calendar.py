@@ -1,12 +1,11 @@
-"""Legal time: calendar dates, terms of years, months and days, and half-open spans.
+"""Date arithmetic as statutes define it: terms of years, months and days, time limits, and half-open spans.
 
-A term is added to a date year by year, month by month, day by day; a day that the month does not have
-becomes its last day, as statutes count (EPC Rule 131(3) and (4) is an example). A span holds its first day and
-not its last, so that two spans that meet never overlap. Dates stop at the end of year 9999: a term that
-would pass it ends there, because a ledger entry must never raise.
+A term is added to a date by years, then months, then days. If the resulting month lacks the day, its last day is used
+(for example EPC Rule 131(3) and (4)). A span includes its first day and excludes its last, so that adjacent spans never
+overlap. Dates are capped at the end of the year 9999, because executing a ledger entry must never raise.
 
-A period for an act leaves out its first day and includes its last. If the office is closed on that day, it runs to the
-next working day (Paris Convention Art. 4C(2), (3); Madrid Regulations Rule 4).
+A time limit for an act excludes its first day and includes its last. If the office is closed on that day, it runs to
+the next working day (Paris Convention Art. 4C(2), (3); Madrid Regulations Rule 4).
 """
 
 from bisect import bisect_left
@@ -23,11 +22,11 @@ LAST_DAY: Final = date.max
 """The calendar's end, where terms that are too long stop."""
 
 LONGEST_TERM: Final = Term(years=1_000, months=12_000, days=400_000)
-"""No part of a term that a ledger entry states may be longer."""
+"""The upper limit for each component of a term that a ledger entry states."""
 
 
 class ClosingDays(Struct, frozen=True):
-    """When an office is closed: its weekend as `date.weekday` numbers, never all seven, and single days."""
+    """When an office is closed: its weekend as `date.weekday` numbers (never all seven), and single closing days."""
 
     weekend: frozenset[int] = frozenset()
     days: frozenset[date] = frozenset()
@@ -40,15 +39,16 @@ class ClosingDays(Struct, frozen=True):
 
 
 def last_day(start: date, length: Term, closing: ClosingDays) -> date:
-    """Return the last day on which an act is in time, for a period that an event on `start` begins."""
+    """Return the last day of a time limit of this length, which is triggered by an event on `start`."""
     return closing.working_day(add_term(start, length))
 
 
 @lru_cache(maxsize=1024)
 def first_day(end: date, length: Term) -> date:
-    """Return the first day from which a term reaches `end`."""
-    days = range(1, end.toordinal() + 1)
-    return date.fromordinal(days[bisect_left(days, end, key=lambda day: add_term(date.fromordinal(day), length))])
+    """Find the earliest day from which a term of this length reaches `end`."""
+    ordinals = range(1, end.toordinal() + 1)
+    index = bisect_left(ordinals, end, key=lambda ordinal: add_term(date.fromordinal(ordinal), length))
+    return date.fromordinal(ordinals[index])
 
 
 def day_after(day: date) -> date:
@@ -66,66 +66,68 @@ def end_of_month(day: date) -> date:
     return day.replace(day=_days_of(day.year, day.month - 1))
 
 
-def latest_day(start: date, at: Micros) -> int:
-    """Return the latest legal date, as an ordinal, for entries of a block with the ledger time `at`.
+def latest_day(start: date, ledger_time_us: Micros) -> int:
+    """Return the latest legal date, as an ordinal, that the entries of a block with this ledger time may state.
 
     It is the day after the block's, to allow for time zones and clock errors, and may exceed `LAST_DAY`. A scenario run
-    counts time from `start`, a deployed office from 1970. The size of `at` tells which, so all replicas agree.
+    counts time from `start`, a deployed office from 1970. The size of the time tells which, so all replicas agree.
     """
-    first = start if at < _NO_RUN_IS_AS_LONG else _EPOCH
-    return first.toordinal() + at // DAY + 1
+    epoch = start if ledger_time_us < _MAX_SCENARIO_TIME_US else _EPOCH
+    return epoch.toordinal() + ledger_time_us // DAY + 1
 
 
 _EPOCH: Final = date(1970, 1, 1)
-_NO_RUN_IS_AS_LONG: Final[Micros] = 10_000 * DAY
+_MAX_SCENARIO_TIME_US: Final[Micros] = 10_000 * DAY
 
 
-_FEBRUARY = 1
+_FEBRUARY = 1  # months are counted from 0
 _MONTH_DAYS = (31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31)
 
 
 def add_term(day: date, term: Term) -> date:
-    """The date a term later. The parts of `term` are 0 or more; the result is `LAST_DAY` at the latest."""
-    return _later(day, term.years * 12 + term.months, term.days)
+    """Add a term, whose components must not be negative. The result is `LAST_DAY` at the latest."""
+    return _add_months_and_days(day, term.years * 12 + term.months, term.days)
 
 
 def sum_of_terms(term: Term, other: Term, times: int = 1) -> Term:
-    """A term and so many times another; `times` may be negative. Months and days stay 0 or more."""
+    """Return `term + times * other`. `times` may be negative, but months and days never fall below 0."""
     months = (term.years + other.years * times) * 12 + term.months + other.months * times
     return Term(months=max(months, 0), days=max(term.days + other.days * times, 0))
 
 
 @lru_cache(maxsize=1024)  # the entries of one day add the same few terms
-def _later(day: date, months: int, days: int) -> date:
+def _add_months_and_days(day: date, months: int, days: int) -> date:
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     if year > LAST_DAY.year:
         return LAST_DAY
-    moved = date(year, month + 1, min(day.day, _days_of(year, month)))
-    return LAST_DAY if days > (LAST_DAY - moved).days else moved + timedelta(days=days)
+    shifted_day = date(year, month + 1, min(day.day, _days_of(year, month)))
+    if days > (LAST_DAY - shifted_day).days:
+        return LAST_DAY
+    return shifted_day + timedelta(days=days)
 
 
 def _days_of(year: int, month: int) -> int:
-    """Days of a month, counted from 0."""
+    """Count the days of a month. January is month 0."""
     if month == _FEBRUARY and year % 4 == 0 and (year % 100 != 0 or year % 400 == 0):
         return 29
     return _MONTH_DAYS[month]
 
 
 def is_term(years: int, months: int, days: int) -> bool:
-    """True when these three numbers may stand in an entry as a term; all 0 is one."""
+    """Return whether an entry may state these numbers as a term. All three may be 0."""
     return 0 <= years <= LONGEST_TERM.years and 0 <= months <= LONGEST_TERM.months and 0 <= days <= LONGEST_TERM.days
 
 
 def is_ordinal(number: int) -> bool:
-    """True when a transaction's legal date is a date of the calendar."""
+    """Return whether the number is the ordinal of a calendar date."""
     return 1 <= number <= LAST_DAY.toordinal()
 
 
 def ends_by(end: date | None, limit: date | None) -> bool:
-    """True when a span that ends at `end` lies before `limit`; None means no end."""
+    """Return whether a span that ends at `end` ends no later than `limit`. None means no end."""
     return limit is None or (end is not None and end <= limit)
 
 
 def spans_overlap(begin: date, end: date | None, other_begin: date, other_end: date | None) -> bool:
-    """True when two half-open spans share a day; None means no end."""
+    """Return whether two half-open spans share a day. None means no end."""
     return (other_end is None or begin < other_end) and (end is None or other_begin < end)

@@ -1,8 +1,7 @@
-"""What a certificate inherits from its right: certificates for goods, and whether a certificate is still true.
+"""Rules for certificates for goods, and the test of whether a certificate is still true of its right.
 
-A certificate for goods is an entry that names a batch and its holder. It is handed on by a further one.
-
-Not here: whether a certificate is genuine (`ipchain.interop.certificate`).
+A certificate for goods is an entry that names a batch and its holder. A further such entry hands the batch on.
+Whether a certificate is genuine is checked in `ipchain.interop.certificate`.
 """
 
 from datetime import date
@@ -22,19 +21,21 @@ OUTDATED: Final = ("right-ended", "owner-changed", "goods-handed-on")
 
 
 def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """An owner certifies a batch under a live right, or its holder hands it on. An empty `by` stands for either."""
+    """Let an owner certify a batch under a live right, or its holder hand it on. An empty `by` stands for either."""
     if not case.law.has(clauses.CERTIFICATES):
         return Refused("unreadable")
     if not part.is_live:
         return Refused("life-cycle")
     if not act.goods or not act.to:
         return Refused("name-missing")
-    held = right.batch(act.goods)
-    if held is None and act.by and not right.title.share_of(act.by):
-        return Refused("not-owner")
-    if held is not None and act.by and act.by != held.holder:
+
+    batch = right.batch(act.goods)
+    if batch is None:
+        if act.by and not right.title.share_of(act.by):
+            return Refused("not-owner")
+    elif act.by and act.by != batch.holder:
         return Refused("not-holder")
-    if held is not None and act.to == held.holder:
+    elif act.to == batch.holder:
         return Refused("same-party")
     return Entered(replace(right, goods=(*right.goods, Goods(act.goods, act.to, case.at))))
 
@@ -42,25 +43,32 @@ def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart
 def why_outdated(
     right: Right, issuer: OfficeId, entry: Digest, act: Action | None, *, entered_on: date, retitled: int, on: date
 ) -> str:
-    """Return why a certificate of this entry is no longer true; empty if it is, or if the right lacks the entry.
+    """Return why a certificate of this entry is no longer true, or "" if it is true or the right lacks the entry.
 
     `retitled` is the length of the right's history when its owners or goods last changed. A certificate of the entry
-    that ended the right stays true, and goods stay genuine when the right is sold.
+    that ended the right stays true, and goods stay genuine when the right is assigned.
     """
-    place = next((number for number, at in enumerate(right.history, 1) if at.entry == entry), None)
-    if place is None:
+    position = next((number for number, past in enumerate(right.history, 1) if past.entry == entry), None)
+    if position is None:
         return ""
-    own = right.part(issuer, on)
-    # An issuer whose own part was over certifies an entry of another register, and so speaks of the whole right.
-    corrections = {one.at for one in right.corrections}
-    acted_since = any(at.office == issuer and at not in corrections for at in right.history[place:])
-    was_over = own is not None and not own.is_live and own.stays[-1].since <= entered_on and not acted_since
-    parts = right.parts_on(on) if own is None or (was_over and right.history[place - 1].office != issuer) else (own,)
+
+    issuers_part = right.part(issuer, on)
+    corrections = {correction.at for correction in right.corrections}
+    has_acted_since = any(later.office == issuer and later not in corrections for later in right.history[position:])
+    if issuers_part is None:
+        parts = right.parts_on(on)
+    else:
+        # If the issuer's part had ended and it certifies another register's entry, it speaks of the whole right.
+        had_ended = not issuers_part.is_live and issuers_part.stays[-1].since <= entered_on and not has_acted_since
+        concerns_whole_right = had_ended and right.history[position - 1].office != issuer
+        parts = right.parts_on(on) if concerns_whole_right else (issuers_part,)
+
     if parts and not any(part.is_live for part in parts):
         ended_on = max(part.stays[-1].since for part in parts)
-        if place < len(right.history) or ended_on > entered_on:
+        if position < len(right.history) or ended_on > entered_on:
             return "right-ended"
     if isinstance(act, HandOver):
-        held = right.batch(act.goods)
-        return "" if held is not None and held.at.entry == entry else "goods-handed-on"
-    return "owner-changed" if retitled > place else ""
+        batch = right.batch(act.goods)
+        is_latest_hand_over = batch is not None and batch.at.entry == entry
+        return "" if is_latest_hand_over else "goods-handed-on"
+    return "owner-changed" if retitled > position else ""

@@ -1,9 +1,9 @@
-"""The clauses of the law by name, and the editions that brought them.
+"""The named clauses of the ledger's law, each with the edition of the law that introduced it.
 
-A rule asks whether its clause applies (`LegalProfile.has`); no rule compares editions. A ruling names its clause
-in its `Grounds`. The words of a clause are the section `clauses` of the language files.
+A rule asks whether its clause applies (`LegalProfile.has`), and never compares editions itself. A ruling cites its
+clause in its `Grounds`. The wording of each clause is in the section `clauses` of the language files.
 
-Not here: what a clause computes (`periods`, and the rule of each act), and the facts of an edition (`law_editions`).
+What a clause computes is in `periods` and in the rule of each act. The facts of each edition are in `law_editions`.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from typing import Final
 from msgspec import Struct
 
 FIRST_EDITION: Final = "2026-11"
-"""The law of all stored data that names none."""
+"""The edition of all stored data that names none."""
 EDITION_2026: Final = "2026-12"
 EDITION_2027: Final = "2027-01"
 EDITION_2027_02: Final = "2027-02"
@@ -21,10 +21,10 @@ NEWEST_EDITION: Final = EDITIONS[-1]
 
 
 class Clause(Struct, frozen=True):
-    """One rule, and the first edition that has it.
+    """One rule of law, and the first edition that has it.
 
-    `articles` are those of a treaty, by kind of right; the key `""` stands for all others. A clause without one is a
-    rule of the ledger, or takes its articles from the facts of an office.
+    `articles` cites the treaty for each kind of right; the key `""` stands for all other kinds. A clause without
+    articles is a rule of the ledger itself, or takes its citations from the office's legal facts.
     """
 
     name: str
@@ -32,11 +32,11 @@ class Clause(Struct, frozen=True):
     articles: Mapping[str, str] = {}
 
     def article(self, kind: str) -> str:
-        """The article for this kind of right; empty if no treaty has one."""
+        """Return the treaty article for this kind of right, or "" if there is none."""
         return self.articles.get(kind, self.articles.get("", ""))
 
     def is_in(self, law: str) -> bool:
-        """True if an edition has this clause. The text of a law begins with its edition."""
+        """Return whether this version of the law has the clause. A version's text begins with its edition."""
         return self.since <= law
 
 

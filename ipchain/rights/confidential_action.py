@@ -1,8 +1,7 @@
-"""An action with confidential contents, and the binding of the contents to their entry.
+"""The envelope for an action with confidential contents, and the binding of those contents to their entry.
 
-The entry keeps the action's verb. Encrypted contents change no register; a fingerprint makes a deposit (`deposits`).
-
-Not here: encryption and commitments (`ipchain.identity.confidential`).
+The entry keeps the action's verb. Encrypted contents change no register; a fingerprint creates a deposit (`deposits`).
+Encryption and commitments are in `ipchain.identity.confidential`.
 """
 
 from typing import Final
@@ -25,11 +24,11 @@ class ConfidentialAction(Struct, frozen=True, array_like=True, tag=82):
 
 
 CONFIDENTIAL_PREFIX: Final = encode(ConfidentialAction("", b"", Contents(b"", (), b"")))[:2]
-"""The first bytes of such a payload. No plain action starts with them."""
+"""The first bytes of a `ConfidentialAction` payload. No plain action starts with them."""
 
 
 class BoundContents(Struct, frozen=True):
-    """Contents of an entry, and what they are bound to."""
+    """The confidential contents of an entry. `about` holds the bytes that bind them to that entry."""
 
     about: bytes
     contents: Contents | Fingerprint
@@ -49,9 +48,10 @@ def confidential_contents_of(entry: SignedTransaction) -> BoundContents | None:
     """Return the contents of an entry; None if it has none or is unreadable."""
     try:
         content = entry.content
-        enclosing = confidential_action_in(content.payload)
+        envelope = confidential_action_in(content.payload)
     except EncodingError:
         return None
-    if enclosing is None:
+    if envelope is None:
         return None
-    return BoundContents(about(content.office, content.reference, content.kind, enclosing.action), enclosing.contents)
+    binding = about(content.office, content.reference, content.kind, envelope.action)
+    return BoundContents(binding, envelope.contents)

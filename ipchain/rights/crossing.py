@@ -1,11 +1,12 @@
-"""The rules for what crosses to another ledger before the edition 2027-01: an extension, a licence, or the title.
+"""Rules for sending an extension, a licence or the title of a right to another ledger, before the edition 2027-01.
 
 The sender describes the right in a `Dossier`. The receiver judges it under the law of its own office, and the sender
-notes the answer. One ledger keeps the title; the others have parts without title, and the owners they were shown last.
+records the response. One ledger keeps the title. The others hold parts without the title, and the owners of whom they
+were last informed.
 
-A dossier is validated like any entry, because enough dishonest members can sign anything.
+A dossier is validated like any entry, because enough Byzantine members can sign anything.
 
-Not here: the edition 2027-01 (`requests`), packets, proofs and expiry (`ipchain.interop.border`).
+The rules since the edition 2027-01 are in `requests`. Packets, proofs and expiry are in `ipchain.interop.border`.
 """
 
 from datetime import date
@@ -33,12 +34,12 @@ Cargo = Literal["extension", "licence", "title"]
 Tokens = tuple[tuple[int, int, str, int, int], ...]
 """A title: (number, version, owner, numerator, denominator) of each share."""
 
-_EVENT_OF: Final = {"extension": Event.EXTEND, "licence": Event.LICENSE, "title": Event.ASSIGN}
-_KINDS: Final = {kind.value: kind for kind in Kind}
+_EVENT_BY_CARGO: Final = {"extension": Event.EXTEND, "licence": Event.LICENSE, "title": Event.ASSIGN}
+_KIND_BY_VALUE: Final = {kind.value: kind for kind in Kind}
 
 
 class LicenceTerms(Struct, frozen=True, array_like=True):
-    """A licence on the sender's record. Dates are ordinals; `until` 0: as long as the right."""
+    """A licence as the sender recorded it. Dates are ordinals; an `until` of 0 means as long as the right lasts."""
 
     entry: Digest
     licensor: PartyId
@@ -52,9 +53,9 @@ class LicenceTerms(Struct, frozen=True, array_like=True):
 
 
 class Dossier(Struct, frozen=True, array_like=True):
-    """A right as its sender has it on the day `sent_on`. Dates are ordinals.
+    """A right as its sender records it on the day `sent_on`. Dates are ordinals.
 
-    `offices` have a part, on any ledger.
+    `offices` are those that hold a part, on any ledger. `moves` counts how often the title was sent to another ledger.
     """
 
     right: RightId
@@ -77,7 +78,10 @@ class Dossier(Struct, frozen=True, array_like=True):
 
 
 def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContext) -> tuple[Entered, Dossier] | Refused:
-    """The right after it was sent, and what the receiver is told. `entry` names a licence, in hexadecimal."""
+    """Record that the cargo is sent to the office `to`. Return the ruling, and the dossier for the receiver.
+
+    If the cargo is a licence, `entry` is the hexadecimal digest of the entry that recorded it.
+    """
     right = case.ledger.right(name)
     if right is None:
         return Refused("unknown-right")
@@ -86,11 +90,13 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
     part = right.part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
-    if not part.allows(_EVENT_OF[cargo]):
+    if not part.allows(_EVENT_BY_CARGO[cargo]):
         return Refused("life-cycle")
     if not to:
         return Refused("nothing-asked")
-    abroad, terms = abroad_of(right), None
+
+    abroad = abroad_of(right)
+    terms = None
     match cargo:
         case "extension":
             if right.origin != case.office and right.part(right.origin, case.today) is not None:
@@ -99,7 +105,7 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
                 return Refused("already-extended")
             abroad = replace(abroad, asked=(*abroad.asked, to))
         case "licence":
-            licence = next((one for one in right.licences if one.entry.hex() == entry), None)
+            licence = next((candidate for candidate in right.licences if candidate.entry.hex() == entry), None)
             if licence is None:
                 return Refused("entry-unknown")
             if to not in licence.territory:
@@ -113,12 +119,13 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
             if reason := barred(right, case):
                 return Refused(reason)
             abroad = replace(abroad, title="moving", moves=abroad.moves + 1)
+
     right = replace(right, abroad=abroad)
     return Entered(right.entered(case.at)), dossier_of(right, case.today, terms)
 
 
 def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
-    """Note the answer to a dossier that this ledger sent. A title that was not taken is here again."""
+    """Record the response to a dossier that this ledger sent. A title that was not accepted (`taken`) returns here."""
     right = case.ledger.right(dossier.right)
     assert right is not None, dossier
     abroad = abroad_of(right)
@@ -133,18 +140,27 @@ def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, t
 
 
 def barred(right: Right, case: RuleContext) -> str:
-    """Why the title cannot go to a ledger that would not know of the right's interests, and could sell."""
-    sorts = {one.sort for one in right.standing_interests(case.today)}
-    return "seized" if "seizure" in sorts else "insolvent" if "insolvency" in sorts else ""
+    """Return the reason why the title cannot leave this ledger, or "" if it can.
+
+    The other ledger would not know of a seizure or insolvency, and could record an assignment.
+    """
+    interest_sorts = {interest.sort for interest in right.standing_interests(case.today)}
+    if "seizure" in interest_sorts:
+        return "seized"
+    if "insolvency" in interest_sorts:
+        return "insolvent"
+    return ""
 
 
 def tokens_of(title: Title) -> Tokens:
-    """A title as whole numbers."""
-    return tuple((one.number, one.version, one.owner, *one.fraction.as_integer_ratio()) for one in title.tokens)
+    """Flatten a title to integers and strings."""
+    return tuple(
+        (token.number, token.version, token.owner, *token.fraction.as_integer_ratio()) for token in title.tokens
+    )
 
 
 def terms_of(licence: Licence) -> LicenceTerms:
-    """What the receiver is told of a licence."""
+    """Describe a licence for the receiver."""
     return LicenceTerms(
         entry=licence.entry,
         licensor=licence.licensor,
@@ -159,7 +175,7 @@ def terms_of(licence: Licence) -> LicenceTerms:
 
 
 def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossier:
-    """What the receiver is told of a right."""
+    """Describe a right for the receiver."""
     abroad = abroad_of(right)
     return Dossier(
         right=right.id,
@@ -184,29 +200,33 @@ def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossi
 
 def take(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
     """Judge a dossier under the law of the receiving office."""
-    shown = _right_of(dossier)
-    if shown is None or (cargo == "licence") != (dossier.licence is not None):
+    described_right = _parse_right(dossier)
+    if described_right is None or (cargo == "licence") != (dossier.licence is not None):
         return Refused("unreadable")
+
     right = case.ledger.right(dossier.right)
     if right is None:
         if cargo == "licence":
             return Refused("unknown-right")
-        right = shown
-    elif abroad_of(right).filing != dossier.filing or right.kind is not shown.kind:
+        right = described_right
+    elif abroad_of(right).filing != dossier.filing or right.kind is not described_right.kind:
         return Refused("right-exists")
-    elif right.title_place == "elsewhere" and _transfers(shown.title) > _transfers(right.title):
-        right = replace(right, title=shown.title)
+    elif right.title_place == "elsewhere":
+        has_newer_title = _sum_token_versions(described_right.title) > _sum_token_versions(right.title)
+        if has_newer_title:
+            right = replace(right, title=described_right.title)
+
     if dossier.licence is not None:
-        ruling = _recognise(dossier.licence, case, right)
+        ruling = _recognise_licence(dossier.licence, case, right)
     elif cargo == "title":
-        ruling = _take_title(dossier, shown, case, right)
+        ruling = _take_title(dossier, described_right, case, right)
     else:
         ruling = _open_part(dossier, case, right)
     return ruling if isinstance(ruling, Refused) else Entered(ruling.right.entered(case.at))
 
 
 def licence_asked(name: RightId, terms: LicenceTerms, office: OfficeId, today: date) -> License:
-    """The request that a licence of another ledger amounts to at this office: its own territory, the same last day."""
+    """Convert another ledger's licence to a request at this office, for its own territory and the same end date."""
     return License(
         right=name,
         licensor=terms.licensor,
@@ -227,15 +247,16 @@ def _open_part(dossier: Dossier, case: RuleContext, right: Right) -> Ruling:
         return Refused("already-extended")
     if reason := case.law.refusal_of(right.kind):
         return Refused(reason)
-    asked_on = min(date.fromordinal(dossier.sent_on), case.today)
-    opened = new_office_record(case.office, case.law.kinds[right.kind], "", asked_on, case.today)
-    part = without_clashes(opened, case, right.with_part(opened))
+    requested_on = min(date.fromordinal(dossier.sent_on), case.today)
+    new_part = new_office_record(case.office, case.law.kinds[right.kind], "", requested_on, case.today)
+    part = without_clashes(new_part, case, right.with_part(new_part))
     return Refused("earlier-mark") if part is None else Entered(right.with_part(part))
 
 
 def refusal_to_recognise(terms: LicenceTerms, case: RuleContext, right: Right) -> str:
-    """Why this office does not judge a licence of another ledger at all."""
-    part, abroad = right.part(case.office, case.today), abroad_of(right)
+    """Return the reason why this office will not even examine another ledger's licence, or "" if it will."""
+    part = right.part(case.office, case.today)
+    abroad = abroad_of(right)
     if part is None:
         return "no-part-here"
     if abroad.title == "moving":
@@ -244,33 +265,39 @@ def refusal_to_recognise(terms: LicenceTerms, case: RuleContext, right: Right) -
         return "already-recognised"
     if not part.allows(Event.LICENSE):
         return "life-cycle"
-    return "licence-ended" if terms.until and terms.until <= case.today.toordinal() else ""
+    if terms.until and terms.until <= case.today.toordinal():
+        return "licence-ended"
+    return ""
 
 
-def _recognise(terms: LicenceTerms, case: RuleContext, right: Right) -> Ruling:
+def _recognise_licence(terms: LicenceTerms, case: RuleContext, right: Right) -> Ruling:
     if reason := refusal_to_recognise(terms, case, right):
         return Refused(reason)
-    part, abroad = right.part(case.office, case.today), abroad_of(right)
+    part = right.part(case.office, case.today)
     assert part is not None, right.id
+    abroad = abroad_of(right)
+
     # The sender vouches that its licensor was an owner then, unless this ledger has the title and knows better.
-    vouched = not terms.is_sublicence and abroad.title == "elsewhere"
-    judged = replace(right, title=sole_title(terms.licensor)) if vouched else right
-    ruling = license_use(licence_asked(right.id, terms, case.office, case.today), case, judged, part)
+    trusts_sender = not terms.is_sublicence and abroad.title == "elsewhere"
+    assumed_right = replace(right, title=sole_title(terms.licensor)) if trusts_sender else right
+    request = licence_asked(right.id, terms, case.office, case.today)
+    ruling = license_use(request, case, assumed_right, part)
     if isinstance(ruling, Refused):
         return ruling
     abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
     return Entered(replace(ruling.right, title=right.title, abroad=abroad))
 
 
-def _take_title(dossier: Dossier, shown: Right, case: RuleContext, right: Right) -> Ruling:
+def _take_title(dossier: Dossier, described_right: Right, case: RuleContext, right: Right) -> Ruling:
     abroad = abroad_of(right)
     if abroad.title == "here" or dossier.moves <= abroad.moves:
         return Refused("right-exists")
     if is_frozen(right, case.today):
         return Refused("frozen")
+
     offices = {*abroad.offices, *dossier.offices} - {case.office, *(part.office for part in right.parts)}
     abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(offices)))
-    right = replace(right, title=shown.title, scope=shown.scope, abroad=abroad)
+    right = replace(right, title=described_right.title, scope=described_right.scope, abroad=abroad)
     part = right.part(case.office, case.today)
     if part is None:
         return _open_part(dossier, case, right)
@@ -278,17 +305,18 @@ def _take_title(dossier: Dossier, shown: Right, case: RuleContext, right: Right)
 
 
 def is_readable(dossier: Dossier) -> bool:
-    """True if the name, days and numbers of a dossier are possible."""
+    """Return whether the right's id, the dates and the numbers of a dossier are valid."""
     days = [dossier.filed_on, dossier.sent_on]
     if dossier.licence is not None:
         days += (dossier.licence.begins, dossier.licence.until or 1)
-    has_numbers = 0 <= dossier.moves < FINEST and all(1 <= number <= 45 for number in dossier.scope)
-    return bool(dossier.right) and all(map(is_ordinal, days)) and has_numbers
+    has_valid_numbers = 0 <= dossier.moves < FINEST and all(1 <= nice_class <= 45 for nice_class in dossier.scope)
+    return bool(dossier.right) and all(map(is_ordinal, days)) and has_valid_numbers
 
 
-def _right_of(dossier: Dossier) -> Right | None:
-    """The right of a dossier, without parts and with its title elsewhere; None if the dossier describes no right."""
-    kind, title = _KINDS.get(dossier.kind), title_of(dossier.tokens)
+def _parse_right(dossier: Dossier) -> Right | None:
+    """Build the right that a dossier describes, without parts and with its title elsewhere; None if it is invalid."""
+    kind = _KIND_BY_VALUE.get(dossier.kind)
+    title = title_of(dossier.tokens)
     if kind is None or title is None or not is_readable(dossier):
         return None
     return Right(
@@ -308,13 +336,14 @@ def _right_of(dossier: Dossier) -> Right | None:
     )
 
 
-def title_of(shown: Tokens) -> Title | None:
-    """The inverse of `tokens_of`; None for numbers that are no title."""
+def title_of(flat_title: Tokens) -> Title | None:
+    """Rebuild a flattened title. Return None if the values do not form a valid title."""
     tokens = []
-    for number, version, owner, numerator, denominator in shown:
+    for number, version, owner, numerator, denominator in flat_title:
         if not (owner and 0 < number < FINEST and 0 < version < FINEST and 0 < numerator <= denominator <= FINEST):
             return None
         tokens.append(Token(number, version, PartyId(owner), Fraction(numerator, denominator)))
+
     numbers = [token.number for token in tokens]
     if sum(token.fraction for token in tokens) != 1 or numbers != sorted(set(numbers)):
         return None
@@ -322,16 +351,16 @@ def title_of(shown: Tokens) -> Title | None:
     return title if all(denominator <= FINEST for _, _, denominator in title.owners()) else None
 
 
-def _transfers(title: Title) -> int:
-    """A number that every transfer raises, so that a late packet does not bring back former owners."""
+def _sum_token_versions(title: Title) -> int:
+    """Sum the tokens' versions. Every transfer raises the sum, so a late packet cannot bring back former owners."""
     return sum(token.version for token in title.tokens)
 
 
 def abroad_of(right: Right) -> Abroad:
-    """What this ledger knows of the right on others."""
+    """Return what this ledger knows about the right on other ledgers."""
     return right.abroad or Abroad(right.history[0].entry)
 
 
 def is_frozen(right: Right, today: date) -> bool:
-    """True if an order stands in any live part."""
+    """Return whether any live part of the right is under a freezing order."""
     return any(part.frozen_by for part in right.live_parts(today))

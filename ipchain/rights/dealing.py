@@ -1,7 +1,11 @@
-"""Dealings with a right: assignments (whole, by share or by goods) and licences.
+"""Rules for recording dealings with a right: assignments (whole, by share, by goods or by office) and licences.
 
-These rules change the record title. The legal effect of an entry (`legal_effect`) never changes the record. A recorded
-licence follows the right to its new owner.
+These rules change the title of record. The legal effect of an entry (`legal_effect`) never changes the record. A
+recorded licence follows the right to its new owner.
+
+A right has one `RegisterPart` in each register that holds it, and `goods` are Nice classes. A rule returns `Entered`
+with the updated right, or `Refused` with a reason. The first failed check gives the reason and the state root covers
+it, so reordering the checks changes the law.
 """
 
 from collections.abc import Iterable, Sequence
@@ -29,16 +33,20 @@ from ipchain.rights.split_by_offices import split
 from ipchain.rights.title import Title, transferred
 
 FINEST = 10**12
-"""No share on record has a larger denominator, so that every figure stays a small whole number."""
+"""The largest denominator of a share on record. It keeps numerators and denominators small."""
 
 MOVE_TOGETHER = "registers.trade-mark.rank.move_together"
+"""The legal fact that identical marks for the same goods may only be assigned together."""
 
 _NO_TERM = Term()
 _IS_EXCLUSIVE = attrgetter("exclusive")
 
 
+# ---- assignments --------------------------------------------------------------------------------
+
+
 def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """The assignor hands over a share of the whole right, or of the right in some of its goods."""
+    """Record the assignment of a share in the right, for all or some of its goods and offices."""
     if not act.assignor or not act.assignee:
         return Refused("name-missing")
     if act.assignor == act.assignee:
@@ -47,147 +55,227 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("share-impossible")
     if reason := refusal_of_contract(act.signed_on, case):
         return Refused(reason)
-    # There is one title for all registers, so an order in any of them stops it from moving.
-    everywhere = right.live_parts(case.today)
-    live = [held for held in everywhere if held.office in act.territory] if act.territory else everywhere
-    if set(act.territory) - {held.office for held in live if held.office != INTERNATIONAL_BUREAU}:
+
+    live_parts = right.live_parts(case.today)
+    assigned_parts = [live for live in live_parts if live.office in act.territory] if act.territory else live_parts
+    assigned_offices = [assigned.office for assigned in assigned_parts]
+    if INTERNATIONAL_BUREAU in act.territory or not set(act.territory).issubset(assigned_offices):
         return Refused("territory-outside-right")
-    if is_frozen(act, case, live):
+    # All registers share one title, so a freezing order in any that is concerned blocks the assignment.
+    if is_frozen(act, case, assigned_parts):
         return Refused("frozen")
-    title = transferred(right.title, act.assignor, act.assignee, Fraction(act.share_numerator, act.share_denominator))
-    if title is None:
+
+    share = Fraction(act.share_numerator, act.share_denominator)
+    new_title = transferred(right.title, act.assignor, act.assignee, share)
+    if new_title is None:
         return Refused("not-owner")
-    if _too_fine(title):
+    if _exceeds_max_denominator(new_title):
         return Refused("share-too-fine")
     goods = tuple(sorted(set(act.part_of)))
-    if not set(goods) <= _live_goods(right, live):
+    if not set(goods) <= _collect_live_goods(right, assigned_parts):
         return Refused("goods-outside-right")
-    ways = {one.route for one in (*live, *(() if act.territory else right.awaiting))} if act.homes else ()
-    for route in sorted(ways):
-        if refusal := refusal_of_holder(route, right.kind, (act.assignee,), act.homes, case.law):
-            return refusal
-    disposal = Disposal("assign", (act.assignor, act.assignee), [held.office for held in live])
-    consented = with_consent(act, disposal, case, right)
-    if isinstance(consented, Refused):
-        return consented
-    if (
-        not act.ordered
-        and part in live
-        and any(
-            other.title.share_of(act.assignor) and other.id not in act.together
-            for other in _like_marks(right, goods, case, part)
-        )
-    ):
-        return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
-    kept = {held.office for held in everywhere} - {*act.territory, INTERNATIONAL_BUREAU}
-    if act.territory and (kept or right.awaiting or right.offices_abroad):
-        return _sold_at(live, case, consented, goods, title)
-    return _retitled(case, consented, part, goods, title)
+    if refusal := _check_assignee_entitlement(act, case, right, assigned_parts):
+        return refusal
 
+    consent = with_consent(act, Disposal("assign", (act.assignor, act.assignee), assigned_offices), case, right)
+    if isinstance(consent, Refused):
+        return consent
+    updated_right = consent
 
-def _sold_at(
-    parts: Sequence[RegisterPart], case: RuleContext, right: Right, goods: tuple[int, ...], title: Title
-) -> Ruling:
-    """Enter a new title to some of the right's parts, or to these goods of them."""
-    if right.abroad is not None and (right.offices_abroad or not right.is_shared):
-        return Refused("parts-abroad")
-    if all(set(goods) >= set(right.classes_in(part)) for part in parts):
-        goods = ()
-    for part in parts if goods else ():
-        if not set(goods) <= set(right.classes_in(part)):
-            return Refused("goods-outside-right")
-        if refusal := _refusal_to_divide(case.laws[part.office], right):
-            return refusal
-    return split(right, [part.office for part in parts], goods, _free_name(case, right.id), title, case)
+    if not act.ordered and part in assigned_parts:
+        for mark in _find_associated_marks(right, goods, case, part):
+            if mark.title.share_of(act.assignor) and mark.id not in act.together:
+                return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
 
-
-def _refusal_to_divide(law: OfficeLaw, right: Right) -> Refused | None:
-    grounds = law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods")
-    return None if law.value("transfer.partial_goods", right.kind) else Refused("partial-not-allowed", grounds)
+    retained_offices = {live.office for live in live_parts} - {*act.territory, INTERNATIONAL_BUREAU}
+    if act.territory and (retained_offices or right.awaiting or right.offices_abroad):
+        return _assign_parts(assigned_parts, case, updated_right, goods, new_title)
+    return _enter_title(case, updated_right, part, goods, new_title)
 
 
 def awarded(party: PartyId, goods: tuple[int, ...], case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """A decision gives the whole right, or the right in some goods, to a party."""
+    """Transfer the right to the party that won a dispute over the title: for these goods, or all if none are named."""
     if right.title_place != "here" and not right.is_shared:
         return Refused("title-elsewhere" if right.title_place == "elsewhere" else "title-in-transit")
-    if any(held.frozen_by and held.office != case.office for held in right.live_parts(case.today)):
+    if any(live.frozen_by and live.office != case.office for live in right.live_parts(case.today)):
         return Refused("frozen")
-    tokens = (replace(one, version=one.version + 1, owner=party) for one in right.title.tokens)
-    return _retitled(case, right, part, goods, replace(right.title, tokens=tuple(tokens)))
+
+    tokens = tuple(replace(token, version=token.version + 1, owner=party) for token in right.title.tokens)
+    return _enter_title(case, right, part, goods, replace(right.title, tokens=tokens))
 
 
-def _like_marks(right: Right, goods: tuple[int, ...], case: RuleContext, part: RegisterPart) -> Iterable[Right]:
-    """The marks that this register lets change hands only together with these goods of the right."""
-    if not case.law.value(MOVE_TOGETHER):
-        return ()
-    sold = tuple(number for number in right.classes_in(part) if number in (goods or right.scope))
-    return case.ledger.like_marks(replace(right, scope=sold), case.office)
+def record(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
+    """Record in this register the changes of owner that other registers entered. The title stays the same."""
+    if part.frozen_by:
+        return Refused("frozen")
+    if case.office not in right.unrecorded_at:
+        return Refused("nothing-to-record")
+
+    owners = {token.owner for token in right.title.tokens}
+    for mark in _find_associated_marks(right, (), case, part):
+        if {token.owner for token in mark.title.tokens} != owners:
+            return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
+
+    unrecorded_at = tuple(office for office in right.unrecorded_at if office != case.office)
+    return Entered(replace(right, unrecorded_at=unrecorded_at))
 
 
-def _live_goods(right: Right, live: Iterable[RegisterPart]) -> set[int]:
-    """The classes that live in some register, or may still come to."""
+def _exceeds_max_denominator(title: Title) -> bool:
+    """Return whether a single share, or the sum of one owner's shares, has too large a denominator."""
+    if max(token.fraction.denominator for token in title.tokens) > FINEST:
+        return True
+    return max(denominator for _, _, denominator in title.owners()) > FINEST
+
+
+def _collect_live_goods(right: Right, live_parts: Iterable[RegisterPart]) -> set[int]:
+    """Collect the classes that are live in these parts, or all classes if the right may have parts elsewhere."""
     if right.awaiting or right.offices_abroad:
         return set(right.scope)
-    return {number for part in live for number in right.classes_in(part)}
+    return {nice_class for part in live_parts for nice_class in right.classes_in(part)}
 
 
-def _retitled(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
-    """Enter a new title to the right, or to these goods of it."""
-    held_elsewhere = {held.office for held in right.live_parts(case.today)} - {case.office}
-    right = replace(right, unrecorded_at=tuple(sorted({*right.unrecorded_at, *held_elsewhere})))
-    # Naming all goods, or none, means the right as it stands.
-    if not goods or set(goods) >= _live_goods(right, right.live_parts(case.today)):
+def _check_assignee_entitlement(
+    act: Assign, case: RuleContext, right: Right, assigned_parts: Iterable[RegisterPart]
+) -> Refused | None:
+    """Refuse an assignee who may not hold the right under a treaty by which it was extended."""
+    if not act.homes:
+        return None
+    routes = {part.route for part in assigned_parts}
+    if not act.territory:
+        routes.update(designation.route for designation in right.awaiting)
+
+    for route in sorted(routes):
+        if refusal := refusal_of_holder(route, right.kind, (act.assignee,), act.homes, case.law):
+            return refusal
+    return None
+
+
+def _find_associated_marks(
+    right: Right, goods: tuple[int, ...], case: RuleContext, part: RegisterPart
+) -> Iterable[Right]:
+    """Find the marks that, under this office's law, may only be assigned together with these goods of the right."""
+    if not case.law.value(MOVE_TOGETHER):
+        return ()
+    goods = goods or right.scope
+    assigned_classes = tuple(nice_class for nice_class in right.classes_in(part) if nice_class in goods)
+    return case.ledger.like_marks(replace(right, scope=assigned_classes), case.office)
+
+
+def _assign_parts(
+    parts: Sequence[RegisterPart], case: RuleContext, right: Right, goods: tuple[int, ...], title: Title
+) -> Ruling:
+    """Split off these parts, or these goods of them, as a separate right with the new title."""
+    if right.abroad is not None and (right.offices_abroad or not right.is_shared):
+        return Refused("parts-abroad")
+
+    names_all_goods = all(set(goods) >= set(right.classes_in(part)) for part in parts)
+    if names_all_goods:
+        goods = ()
+    if goods:
+        for part in parts:
+            if not set(goods) <= set(right.classes_in(part)):
+                return Refused("goods-outside-right")
+            if refusal := _check_partial_assignment(case.laws[part.office], right):
+                return refusal
+
+    offices = [part.office for part in parts]
+    return split(right, offices, goods, _choose_divisional_id(case, right.id), title, case)
+
+
+def _enter_title(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
+    """Enter a new title to the right, or to these goods of it. The other registers have yet to record the change."""
+    other_offices = {live.office for live in right.live_parts(case.today)} - {case.office}
+    right = replace(right, unrecorded_at=tuple(sorted({*right.unrecorded_at, *other_offices})))
+
+    covers_whole_right = not goods or set(goods) >= _collect_live_goods(right, right.live_parts(case.today))
+    if covers_whole_right:
         return Entered(replace(right, title=title))
-    if refusal := _refusal_to_divide(case.law, right):
+
+    if refusal := _check_partial_assignment(case.law, right):
         return refusal
     if right.abroad is not None and (right.abroad.offices or right.abroad.asked):
         return Refused("parts-abroad")
     return _divided(case, right, part, goods, title)
 
 
-def record(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """Record here the changes of owner that other registers entered. The title stays the same."""
-    if part.frozen_by:
-        return Refused("frozen")
-    if case.office not in right.unrecorded_at:
-        return Refused("nothing-to-record")
-    owners = {token.owner for token in right.title.tokens}
-    if any({token.owner for token in other.title.tokens} != owners for other in _like_marks(right, (), case, part)):
-        return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
-    return Entered(replace(right, unrecorded_at=tuple(one for one in right.unrecorded_at if one != case.office)))
+def _check_partial_assignment(law: OfficeLaw, right: Right) -> Refused | None:
+    """Refuse an assignment of only some goods, unless the office's law allows it."""
+    grounds = law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods")
+    if law.value("transfer.partial_goods", right.kind):
+        return None
+    return Refused("partial-not-allowed", grounds)
+
+
+def _divided(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
+    """Split the goods off as a divisional right with the new title. The original right keeps the other goods.
+
+    This office divides its own part at once. Every other office with a live part gets a designation, which asks it to
+    divide its own.
+    """
+    remaining_goods = tuple(nice_class for nice_class in right.scope if nice_class not in goods)
+    designations = tuple(
+        Designation(live.office, case.today, inherits=True)
+        for live in right.live_parts(case.today)
+        if live.office != case.office
+    )
+    divisional_right = replace(
+        right,
+        id=_choose_divisional_id(case, right.id),
+        origin=case.office,
+        scope=goods,
+        title=title,
+        unrecorded_at=(),
+        parts=(replace(part, number=""),),
+        awaiting=(*designations, *right.awaiting),
+        history=(*right.history, case.at),
+        divided_from=right.id,
+    )
+    return Entered(replace(right, scope=remaining_goods), divided=divisional_right)
+
+
+def _choose_divisional_id(case: RuleContext, parent_id: RightId) -> RightId:
+    """Choose the first unused id among `PARENT/2`, `PARENT/3` and so on."""
+    number = 2
+    while case.ledger.right(RightId(f"{parent_id}/{number}")) is not None:
+        number += 1
+    return RightId(f"{parent_id}/{number}")
+
+
+# ---- licences -----------------------------------------------------------------------------------
 
 
 def license_use(act: License, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """An owner, or a licensee with power, allows use in a territory for a term."""
+    """Record a licence by an owner, or a sub-licence by a licensee who has the power to grant one."""
     if not act.licensor or not act.licensee:
         return Refused("name-missing")
     if act.licensor == act.licensee:
         return Refused("same-party")
-    unrecordable = _refusal_to_record(act, case, right)
-    if unrecordable and not case.law.value(UNRECORDABLE_BINDS, right.kind):
-        return unrecordable
+    recordal_refusal = _refusal_to_record(act, case, right)
+    if recordal_refusal and not case.law.value(UNRECORDABLE_BINDS, right.kind):
+        return recordal_refusal
     if not act.territory:
         return Refused("nothing-asked")
     if not is_term(act.term_years, act.term_months, act.term_days):
         return Refused("term-impossible")
     if reason := refusal_of_contract(act.signed_on, case):
         return Refused(reason)
-    if refusal := _refusal_of_goods(act, case, right):
+    if refusal := _check_licensed_goods(act, case, right):
         return refusal
-    live = {held.office: held for held in right.live_parts(case.today)}
+
+    live_parts = {live.office: live for live in right.live_parts(case.today)}
     territory = tuple(sorted(set(act.territory)))
-    if any(office not in live and office not in right.offices_abroad for office in territory):
+    if any(office not in live_parts and office not in right.offices_abroad for office in territory):
         return Refused("territory-outside-right")
-    covered = [live[office] for office in territory if office in live]
-    if is_frozen(act, case, (part, *covered)):
+    covered_parts = [live_parts[office] for office in territory if office in live_parts]
+    if is_frozen(act, case, (part, *covered_parts)):
         return Refused("frozen")
-    if any(
-        not set(act.part_of) <= set(kept := right.classes_in(held)) or (right.scope and not kept) for held in covered
-    ):
-        return Refused("goods-outside-right")
+    for covered_part in covered_parts:
+        classes = right.classes_in(covered_part)
+        if not set(act.part_of) <= set(classes) or (right.scope and not classes):
+            return Refused("goods-outside-right")
+
     term = Term(act.term_years, act.term_months, act.term_days)
-    goods = tuple(sorted(set(act.part_of)))
-    asked = Licence(
+    requested_licence = Licence(
         number=len(right.licences) + 1,
         office=case.office,
         licensor=act.licensor,
@@ -198,138 +286,125 @@ def license_use(act: License, case: RuleContext, right: Right, part: RegisterPar
         until=None if term == _NO_TERM else add_term(case.today, term),
         may_sublicense=act.sublicence,
         parent=0,
-        goods=goods,
+        goods=tuple(sorted(set(act.part_of))),
         entry=case.at.entry,
     )
-    granted = asked if right.title.share_of(act.licensor) else _under_parent(asked, case, right)
-    if isinstance(granted, Refused):
-        return granted
-    if outlasted := next((held for held in covered if _outlasts(granted, held)), None):
-        return Refused("term-beyond-right", of_longest_term(right.kind, outlasted, case.laws[outlasted.office]))
-    word = "exclusive_license" if act.exclusive else "license"
-    # The International Bureau has no territory, so the registers of the territory judge consent.
-    disposal = Disposal(word, (act.licensor, act.licensee), [held.office for held in covered])
-    consented = right if granted.parent else with_consent(act, disposal, case, right)
-    if isinstance(consented, Refused):
-        return consented
-    # A licence that binds without an entry is refused last, so that this reason says that nothing else is wrong.
-    if unrecordable:
-        return unrecordable
-    ruling = _against_others(granted, case, consented)
-    return with_royalty(act.royalty, case, ruling.right) if act.royalty and isinstance(ruling, Entered) else ruling
+    is_from_owner = right.title.share_of(act.licensor)
+    licence = requested_licence if is_from_owner else _under_parent(requested_licence, case, right)
+    if isinstance(licence, Refused):
+        return licence
+    for covered_part in covered_parts:
+        if _outlasts(licence, covered_part):
+            grounds = of_longest_term(right.kind, covered_part, case.laws[covered_part.office])
+            return Refused("term-beyond-right", grounds)
+
+    # The International Bureau has no territory, so consent is judged under the laws of the licensed territory.
+    disposal_kind = "exclusive_license" if act.exclusive else "license"
+    disposal = Disposal(disposal_kind, (act.licensor, act.licensee), [covered.office for covered in covered_parts])
+    consent = right if licence.parent else with_consent(act, disposal, case, right)
+    if isinstance(consent, Refused):
+        return consent
+    updated_right = consent
+
+    # A licence that binds without recordal is refused last, so that this reason implies that nothing else is wrong.
+    if recordal_refusal:
+        return recordal_refusal
+
+    ruling = _enter_licence(licence, case, updated_right)
+    if act.royalty and isinstance(ruling, Entered):
+        return with_royalty(act.royalty, case, ruling.right)
+    return ruling
 
 
 def end_licence(act: EndLicence, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
-    """A party's licences in this register are over from today on. Their sub-licences end with them (`with_ends`)."""
-    ending = {
-        one.number
-        for one in running(right.licences, case.today)
-        if (one.office, one.licensee) == (case.office, act.licensee)
+    """End a licensee's licences in this register as of today. Their sub-licences end with them (`with_ends`)."""
+    ending_numbers = {
+        licence.number
+        for licence in running(right.licences, case.today)
+        if licence.office == case.office and licence.licensee == act.licensee
     }
-    if not ending:
+    if not ending_numbers:
         return Refused("no-such-licence")
-    licences = (replace(one, until=case.today) if one.number in ending else one for one in right.licences)
-    return Entered(replace(right, licences=tuple(licences)))
 
-
-def _refusal_of_goods(act: License, case: RuleContext, right: Right) -> Refused | None:
-    """Return why a licence cannot cover these goods. A partial licence is allowed unless the profile forbids it."""
-    if not set(act.part_of) <= set(right.scope):
-        return Refused("goods-outside-right")
-    some_only = bool(act.part_of) and tuple(sorted(set(act.part_of))) != right.scope
-    is_forbidden = some_only and case.law.value("licence.partial_goods", right.kind) is False
-    return _by_licence_law("partial-not-allowed", "partial_goods", case, right) if is_forbidden else None
-
-
-def _by_licence_law(reason: str, key: str, case: RuleContext, right: Right) -> Refused:
-    return Refused(reason, case.law.grounds(clauses.LICENCE, right.kind, f"licence.{key}"))
-
-
-def _too_fine(title: Title) -> bool:
-    finest = max(token.fraction.denominator for token in title.tokens)
-    return finest > FINEST or max(denominator for _, _, denominator in title.owners()) > FINEST
-
-
-def _divided(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
-    """Split the goods off as a right of their own, with the title after the deal; the rest stays as it was.
-
-    The scopes of the two add up to the old scope and share nothing. The signer divides its own part;
-    every other register where the right lives is asked to divide its own.
-    """
-    rest = tuple(number for number in right.scope if number not in goods)
-    others = tuple(
-        Designation(held.office, case.today, inherits=True)
-        for held in right.live_parts(case.today)
-        if held.office != case.office
+    licences = tuple(
+        replace(licence, until=case.today) if licence.number in ending_numbers else licence
+        for licence in right.licences
     )
-    divided = replace(
-        right,
-        id=_free_name(case, right.id),
-        origin=case.office,
-        scope=goods,
-        title=title,
-        unrecorded_at=(),
-        parts=(replace(part, number=""),),
-        awaiting=(*others, *right.awaiting),
-        history=(*right.history, case.at),
-        divided_from=right.id,
-    )
-    return Entered(replace(right, scope=rest), divided=divided)
-
-
-def _free_name(case: RuleContext, name: RightId) -> RightId:
-    """The parent's name with the first number from 2 on that no right bears."""
-    number = 2
-    while case.ledger.right(RightId(f"{name}/{number}")) is not None:
-        number += 1
-    return RightId(f"{name}/{number}")
+    return Entered(replace(right, licences=licences))
 
 
 def _refusal_to_record(act: License, case: RuleContext, right: Right) -> Refused | None:
-    sorts = case.law.profile.licence.unrecordable
+    """Refuse a licence if the office records none for this kind of right, or none of this exclusivity."""
+    unrecordable_types = case.law.profile.licence.unrecordable
     if not case.law.value("licence.recordable", right.kind):
-        return _by_licence_law("licence-not-recordable", "recordable", case, right)
-    if any(sort.value.kind is right.kind and sort.value.exclusive is act.exclusive for sort in sorts):
-        return _by_licence_law("licence-not-recordable", "unrecordable.KIND", case, right)
+        return _refuse_under_licence_law("licence-not-recordable", "recordable", case, right)
+    if any(fact.value.kind is right.kind and fact.value.exclusive is act.exclusive for fact in unrecordable_types):
+        return _refuse_under_licence_law("licence-not-recordable", "unrecordable.KIND", case, right)
     return None
 
 
-def _under_parent(asked: Licence, case: RuleContext, right: Right) -> Licence | Refused:
-    """The sub-licence below the first running licence of the licensor that covers it."""
-    held = tuple(licence for licence in running(right.licences, case.today) if licence.licensee == asked.licensor)
-    if not held:
+def _check_licensed_goods(act: License, case: RuleContext, right: Right) -> Refused | None:
+    """Refuse goods outside the right. A licence for only some goods is allowed unless the office's law forbids it."""
+    if not set(act.part_of) <= set(right.scope):
+        return Refused("goods-outside-right")
+    is_partial = bool(act.part_of) and tuple(sorted(set(act.part_of))) != right.scope
+    if is_partial and case.law.value("licence.partial_goods", right.kind) is False:
+        return _refuse_under_licence_law("partial-not-allowed", "partial_goods", case, right)
+    return None
+
+
+def _under_parent(request: Licence, case: RuleContext, right: Right) -> Licence | Refused:
+    """Derive a sub-licence from the first of the licensor's own running licences that covers the request."""
+    running_licences = running(right.licences, case.today)
+    licensors_licences = tuple(licence for licence in running_licences if licence.licensee == request.licensor)
+    if not licensors_licences:
         return Refused("not-owner")
     if case.law.value("licence.sublicence", right.kind) is False:
-        return _by_licence_law("sublicence-not-recordable", "sublicence", case, right)
-    parents = tuple(licence for licence in held if licence.may_sublicense)
+        return _refuse_under_licence_law("sublicence-not-recordable", "sublicence", case, right)
+    parents = tuple(licence for licence in licensors_licences if licence.may_sublicense)
     if not parents:
         return Refused("no-power-to-sublicense")
+
     for parent in parents:
-        # Without a term or goods of its own, a sub-licence has those of the licence it is taken from.
-        below = replace(
-            asked,
+        # A sub-licence that states no term or no goods inherits those of its parent.
+        sublicence = replace(
+            request,
             parent=parent.number,
-            until=parent.until if asked.until is None else asked.until,
-            goods=asked.goods or parent.goods,
+            until=parent.until if request.until is None else request.until,
+            goods=request.goods or parent.goods,
         )
-        if lies_within(below, parent):
-            return below
+        if lies_within(sublicence, parent):
+            return sublicence
     return Refused("beyond-parent-licence")
 
 
 def _outlasts(licence: Licence, part: RegisterPart) -> bool:
+    """Return whether the licence would run beyond the longest possible term of the part."""
     return licence.until is not None and part.ends_on is not None and licence.until > part.ends_on
 
 
-def _against_others(licence: Licence, case: RuleContext, right: Right) -> Ruling:
-    """Enter the licence, unless this register's law lets an exclusive one on its record stop it."""
-    # Naming all goods, or none, means the right as it stands.
+def _enter_licence(licence: Licence, case: RuleContext, right: Right) -> Ruling:
+    """Enter the licence, noting the earlier licences that conflict with it over exclusivity.
+
+    Refuse it instead if one of those is in this register, and the office's law makes that a bar to recordal.
+    """
+    # A licence that names all goods covers the whole right, like one that names none.
     licence = replace(licence, goods=() if licence.goods == right.scope else licence.goods)
-    others = tuple(filter(_IS_EXCLUSIVE, right.licences))
-    # A plain licence collides only with exclusive ones. The others matter as the parents of sub-licences.
-    others = with_ends(right.licences if licence.exclusive or any(one.parent for one in (licence, *others)) else others)
-    conflicts = collisions(licence, [one for one in others if one.until is None or one.begins < one.until])
-    here = {other.number for other in others if other.office == case.office}
-    if case.law.value("licence.exclusivity_blocks", right.kind) and not here.isdisjoint(conflicts):
-        return _by_licence_law("exclusive-conflict", "exclusivity_blocks", case, right)
+
+    # A non-exclusive licence conflicts only with exclusive ones. The rest matter as the parents of sub-licences.
+    earlier_licences = tuple(filter(_IS_EXCLUSIVE, right.licences))
+    if licence.exclusive or licence.parent or any(earlier.parent for earlier in earlier_licences):
+        earlier_licences = right.licences
+    earlier_licences = with_ends(earlier_licences)
+
+    candidates = [earlier for earlier in earlier_licences if earlier.until is None or earlier.begins < earlier.until]
+    conflicts = collisions(licence, candidates)
+    numbers_here = {earlier.number for earlier in earlier_licences if earlier.office == case.office}
+    if case.law.value("licence.exclusivity_blocks", right.kind) and not numbers_here.isdisjoint(conflicts):
+        return _refuse_under_licence_law("exclusive-conflict", "exclusivity_blocks", case, right)
     return Entered(replace(right, licences=(*right.licences, replace(licence, conflicts=conflicts))))
+
+
+def _refuse_under_licence_law(reason: str, fact_key: str, case: RuleContext, right: Right) -> Refused:
+    """Build a refusal that cites one fact of the office's law on licences."""
+    return Refused(reason, case.law.grounds(clauses.LICENCE, right.kind, f"licence.{fact_key}"))

@@ -1,10 +1,10 @@
-"""The life of a design in one register: three tables, one per opposition mode.
+"""The life cycle of a design in one register: one state machine for each opposition mode.
 
-Modelled on the proposed ST.87 machine of our research and, as an example of each step, on the EU Designs
-Regulation 6/2002 (CDR), which registers without opposition; offices that publish for opposition first follow
-the steps of their mark law. ST.87 itself could not be read.
+It is modelled on the state machine that our research proposed for WIPO ST.87; the standard itself was not available.
+Each transition cites the EU Designs Regulation 6/2002 (CDR) as an example, which registers without opposition. Offices
+that first publish for opposition follow the steps of their trade mark law.
 
-Not here: deferred publication, and the up to 100 designs of one Hague deposit.
+Not modelled here: deferred publication, and the up to 100 designs of one Hague deposit.
 """
 
 from collections.abc import Mapping

@@ -1,18 +1,18 @@
-"""The duties that keep a right alive in one register: what falls due when, and the day on which default ends the part.
+"""The fees and declarations that maintain a right in one register: what is due when, and when a default ends it.
 
-An office's file states each duty under `registers.KIND.duties.NAME`. A duty counts as done unless the register follows
-it (`items.Duty`): since the filing that names it, or since its first payment. So a right that was imported, or filed
-under an older law, neither lapses nor owes past fees.
+An office's file states each duty under `registers.KIND.duties.NAME`. A duty counts as performed unless the register
+tracks it (`items.Duty`), which it does from the filing that names the duty, or from its first payment. So a right that
+was imported, or filed under an older edition of the law, neither lapses nor owes past fees.
 
-The renewal fee takes its days from the term of protection, and the part ends with that term.
+The dates of the renewal fee follow from the term of protection, and the right's part ends with that term.
 
-Not here: royalties (`royalties`), the act of paying (`payments`), and what is owed on a day (`accounts`).
+See `royalties` for royalties, `payments` for the act of paying, and `accounts` for what is owed on a given day.
 """
 
 from collections.abc import Iterator
 from datetime import date
 from fractions import Fraction
-from itertools import chain, count
+from itertools import count
 from typing import Any, Final
 
 from msgspec import Struct
@@ -34,11 +34,11 @@ CURRENCY: Final = "fees.currency"
 
 
 class Instalment(Struct, frozen=True):
-    """One payment of a duty. It is taken from `opens` until `last_day`, and without a surcharge until `plain_until`.
+    """One payment of a duty. It is accepted from `opens` until `last_day`, without a surcharge until `plain_until`.
 
-    The surcharge is added again after each day of `rises`. None means that the office's file does not say.
-    `anniversary` is the day from which the office's law finds `due_on`, and `grace_end` is `last_day` before closing
-    days moved it.
+    The surcharge is added once more after each date in `rises`. None means that the office's file does not say.
+    `anniversary` is the date from which the office's law derives `due_on`. `grace_end` is `last_day` before any
+    extension for the office's closing days.
     """
 
     anniversary: date
@@ -52,15 +52,17 @@ class Instalment(Struct, frozen=True):
     grace_end: date | None = None
 
     def price(self, on: date) -> int | None:
-        """What has to be paid on this day."""
+        """Compute what must be paid on this day, including surcharges. Return None if that is unknown."""
         if on <= self.plain_until:
             return self.amount
-        times = 1 + sum(day < on for day in self.rises)
-        return None if self.amount is None or self.surcharge is None else self.amount + times * self.surcharge
+        if self.amount is None or self.surcharge is None:
+            return None
+        surcharge_count = 1 + sum(day < on for day in self.rises)
+        return self.amount + surcharge_count * self.surcharge
 
 
 class Schedule(Struct, frozen=True):
-    """One duty of one part under its office's law."""
+    """The instalments of the duty `name` for a right's part in one register, under that office's law."""
 
     name: str
     right: Right
@@ -68,163 +70,217 @@ class Schedule(Struct, frozen=True):
     law: OfficeLaw
 
     def path(self, key: str) -> str:
-        """Where the office's file states a fact of this duty."""
+        """Return the path at which the office's file states a fact of this duty."""
         return f"registers.{self.right.kind.value}.duties.{self.name}.{key}"
 
     def fact(self, key: str) -> Any:
-        """A fact of this duty; None if it is unknown."""
-        profile, part = self.law.profile, self.part
+        """Look up a fact of this duty, under any transitional law for this part. Return None if it is unknown."""
+        profile = self.law.profile
+        part = self.part
         if not profile.transitions:
             return self.law.value(self.path(key))
         fact = profile.for_right(self.right.kind, part.filing_date, part.registered_on).facts.get(self.path(key))
         return fact and fact.value
 
     def grounds(self, *keys: str, first_day: date | None = None, last_day: date | None = None) -> Grounds:
-        """The clause on duties with these facts of this one."""
+        """Cite the clause on duties, with these facts of this duty."""
         paths = map(self.path, keys)
         return self.law.grounds(clauses.DUTIES, self.right.kind, *paths, first_day=first_day, last_day=last_day)
 
     @property
     def is_known(self) -> bool:
-        """True if the office's file says when the duty falls due, or that it never does."""
+        """Whether the office's file says when the duty falls due, or that it never does."""
         due = self.fact("due")
         return self.name == RENEWAL_FEE or due == () or None not in (due, self.fact("runs_from"), self.fact("grace"))
 
     @property
     def exists(self) -> bool:
-        """False if the law has no such duty. Where the file is silent, a right has those that fit its kind."""
-        kind, due = self.right.kind, self.fact("due")
+        """Whether the law imposes this duty. Where the office's file is silent, the kind of right decides."""
+        kind = self.right.kind
+        due = self.fact("due")
         if not self.law.is_known:
             return True
-        is_renewed = self.law.kinds[kind].renewable
+        is_renewable = self.law.kinds[kind].renewable
         if due is not None and self.name != RENEWAL_FEE:
             return bool(due)
-        fits = {RENEWAL_FEE: is_renewed, ANNUAL_FEE: not is_renewed, DECLARATION: kind is Kind.TRADE_MARK}
-        return fits.get(self.name, kind is Kind.DESIGN)
+        defaults = {RENEWAL_FEE: is_renewable, ANNUAL_FEE: not is_renewable, DECLARATION: kind is Kind.TRADE_MARK}
+        return defaults.get(self.name, kind is Kind.DESIGN)
 
     def unpaid(self, since: date) -> Iterator[Instalment]:
-        """The instalments that fall due from this day on and are not paid, in order."""
-        payments = self.right.items.payments
-        paid = {one.due_on for one in payments if (one.office, one.duty) == (self.part.office, self.name)}
-        for one in self._renewal() if self.name == RENEWAL_FEE else self._by_calendar():
-            if one.due_on >= since and one.due_on not in paid:
-                yield one
+        """Yield the unpaid instalments that fall due from this day on, in order."""
+        paid_due_dates = {
+            payment.due_on
+            for payment in self.right.items.payments
+            if payment.office == self.part.office and payment.duty == self.name
+        }
+        instalments = self._list_next_renewal() if self.name == RENEWAL_FEE else self._list_by_calendar()
+        for instalment in instalments:
+            if instalment.due_on >= since and instalment.due_on not in paid_due_dates:
+                yield instalment
 
-    def _renewal(self) -> Iterator[Instalment]:
-        part, law = self.part, self.law.kinds[self.right.kind]
+    def _list_next_renewal(self) -> Iterator[Instalment]:
+        """Yield the fee for the next renewal, or nothing if the part has no term of its own that can be renewed."""
+        part = self.part
+        law = self.law.kinds[self.right.kind]
         expires_on = part.expires_on
-        if law.renewable and expires_on and not part.shares_term and expires_on < (part.ends_on or LAST_DAY):
-            due_on = day_before(expires_on)
-            last_day = day_before(part.grace_until or expires_on)
-            plain_until = min(self._day(due_on, self.fact("plain_for") or Term(), is_period=True), last_day)
-            number = (due_on.year - (part.term_from or part.filed_on).year) // max(law.term.years, 1) - 1
-            yield Instalment(due_on, due_on, None, plain_until, last_day, *self._amounts(max(number, 0)))
-
-    def _by_calendar(self) -> Iterator[Instalment]:
-        part, granted = self.part, protected_on(as_of(self.part, LAST_DAY))
-        filed = self.right.filed_on if part.route == "pct" else part.filed_on
-        start = granted if self.fact("runs_from") == "registration" else filed
-        owed_while = self.fact("while")
-        if not self.is_known or start is None or (owed_while == "protected" and granted is None):
+        if not law.renewable or not expires_on or part.shares_term or expires_on >= (part.ends_on or LAST_DAY):
             return
-        for number, term in enumerate(self._terms()):
-            due_on = self._day(start, term)
+
+        due_on = day_before(expires_on)
+        last_day = day_before(part.grace_until or expires_on)
+        plain_until = min(self._compute_day(due_on, self.fact("plain_for") or Term(), is_period=True), last_day)
+
+        elapsed_years = due_on.year - (part.term_from or part.filed_on).year
+        earlier_renewals = elapsed_years // max(law.term.years, 1) - 1
+        amount, surcharge = self._compute_amounts(max(earlier_renewals, 0))
+        yield Instalment(due_on, due_on, None, plain_until, last_day, amount, surcharge)
+
+    def _list_by_calendar(self) -> Iterator[Instalment]:
+        """Yield the instalments of a duty that falls due at fixed times after the filing or the registration."""
+        part = self.part
+        granted_on = protected_on(as_of(part, LAST_DAY))
+        filed_on = self.right.filed_on if part.route == "pct" else part.filed_on
+        start = granted_on if self.fact("runs_from") == "registration" else filed_on
+        owed_while = self.fact("while")
+        if not self.is_known or start is None or (owed_while == "protected" and granted_on is None):
+            return
+
+        for index, term in enumerate(self._list_due_terms()):
+            due_on = self._compute_day(start, term)
             if day_after(add_term(start, term)) >= (part.ends_on or LAST_DAY):
                 return
-            if granted is not None and owed_while == "pending" and due_on >= granted:
+            if granted_on is not None and owed_while == "pending" and due_on >= granted_on:
                 return
-            if granted is not None and owed_while == "protected" and due_on < granted:
+            if granted_on is not None and owed_while == "protected" and due_on < granted_on:
                 continue
-            yield self._instalment(start, term, number)
+            yield self._build_instalment(start, term, index)
 
-    def _terms(self) -> Iterator[Term]:
-        """How long after its start each instalment falls due."""
-        listed, every = self.fact("due"), self.fact("every")
-        return chain(listed, (sum_of_terms(listed[-1], every, times) for times in count(1)) if listed and every else ())
+    def _list_due_terms(self) -> Iterator[Term]:
+        """Yield how long after the start each instalment falls due. For a recurring duty this never ends."""
+        stated_terms = self.fact("due")
+        interval = self.fact("every")
+        yield from stated_terms
+        if stated_terms and interval:
+            for times in count(1):
+                yield sum_of_terms(stated_terms[-1], interval, times)
 
-    def _instalment(self, start: date, term: Term, number: int) -> Instalment:
-        """All days count from the start, so that a short month does not move the later ones."""
-        ahead = self.fact("opens")
-        opens = self._day(start, sum_of_terms(term, ahead[min(number, len(ahead) - 1)], -1)) if ahead else None
-        plain, last = (sum_of_terms(term, self.fact(key) or Term()) for key in ("plain_for", "grace"))
-        months = range(1, last.months - plain.months) if self.fact("surcharge_monthly") else ()
-        terms = (plain, last, *(sum_of_terms(plain, Term(months=number)) for number in months))
-        plain_until, last_day, *rises = (self._day(start, one, is_period=True) for one in terms)
-        days = add_term(start, term), self._day(start, term), opens, plain_until, last_day
-        return Instalment(*days, *self._amounts(number), tuple(rises), self._day(start, last))
+    def _build_instalment(self, start: date, term: Term, index: int) -> Instalment:
+        """Build the instalment that falls due a term after `start`.
 
-    def _day(self, start: date, term: Term, *, is_period: bool = False) -> date:
-        day, falls_on = add_term(start, term), self.fact("falls_on")
+        Every date is counted from `start`, so that a short month does not shift the later ones.
+        """
+        opens = None
+        if advance_periods := self.fact("opens"):
+            advance_period = advance_periods[min(index, len(advance_periods) - 1)]
+            opens = self._compute_day(start, sum_of_terms(term, advance_period, -1))
+
+        surcharge_free_term = sum_of_terms(term, self.fact("plain_for") or Term())
+        grace_term = sum_of_terms(term, self.fact("grace") or Term())
+        rises = []
+        if self.fact("surcharge_monthly"):
+            for months in range(1, grace_term.months - surcharge_free_term.months):
+                rise_term = sum_of_terms(surcharge_free_term, Term(months=months))
+                rises.append(self._compute_day(start, rise_term, is_period=True))
+
+        amount, surcharge = self._compute_amounts(index)
+        return Instalment(
+            anniversary=add_term(start, term),
+            due_on=self._compute_day(start, term),
+            opens=opens,
+            plain_until=self._compute_day(start, surcharge_free_term, is_period=True),
+            last_day=self._compute_day(start, grace_term, is_period=True),
+            amount=amount,
+            surcharge=surcharge,
+            rises=tuple(rises),
+            grace_end=self._compute_day(start, grace_term),
+        )
+
+    def _compute_day(self, start: date, term: Term, *, is_period: bool = False) -> date:
+        """Compute the day a term after `start`, as the office counts. The end of a period moves to a working day."""
+        day = add_term(start, term)
+        falls_on = self.fact("falls_on")
         if falls_on == "month-end":
             day = end_of_month(day)
         elif falls_on == "day-before" and day.day == start.day:
             day = day_before(day)
         return self.law.closing.working_day(day) if is_period else day
 
-    def _amounts(self, number: int) -> tuple[int | None, int | None]:
-        """The fee and the surcharge of an instalment. A single amount holds for every instalment."""
-        amounts, surcharge = self.fact("amount") or (), self.fact("surcharge")
-        place = number if len(amounts) > 1 else 0
-        amount = amounts[place] + self._for_classes("per_class") if place < len(amounts) else None
+    def _compute_amounts(self, index: int) -> tuple[int | None, int | None]:
+        """Compute the fee and the surcharge of an instalment. A single stated amount applies to every instalment."""
+        amounts = self.fact("amount") or ()
+        amount_index = index if len(amounts) > 1 else 0
+        amount = amounts[amount_index] + self._sum_class_fees("per_class") if amount_index < len(amounts) else None
+
+        surcharge = self.fact("surcharge")
         if isinstance(surcharge, Fraction):
             surcharge = None if amount is None else int(amount * surcharge)
         if surcharge is None:
             return amount, None
-        surcharge += self._for_classes("surcharge_per_class")
+        surcharge += self._sum_class_fees("surcharge_per_class")
         return amount, min(surcharge, self.fact("surcharge_limit") or surcharge)
 
-    def _for_classes(self, key: str) -> int:
-        """The last of the listed amounts holds for all further classes."""
-        amounts, classes = self.fact(key) or (0,), max(len(self.right.classes_in(self.part)), 1)
-        return sum(amounts[min(place, len(amounts) - 1)] for place in range(classes))
+    def _sum_class_fees(self, key: str) -> int:
+        """Sum the fees for the part's classes. The last stated amount applies to all further classes."""
+        amounts = self.fact(key) or (0,)
+        class_count = max(len(self.right.classes_in(self.part)), 1)
+        return sum(amounts[min(index, len(amounts) - 1)] for index in range(class_count))
 
 
 def followed(right: Right, office: OfficeId, name: str) -> Duty | None:
-    """The duty of this name, if this register follows it."""
-    return next((one for one in right.items.duties if (one.office, one.name) == (office, name)), None)
+    """Find the duty of this name, or None if the office's register does not track it."""
+    return next((duty for duty in right.items.duties if (duty.office, duty.name) == (office, name)), None)
 
 
 def next_due(duty: Duty, schedule: Schedule) -> Instalment | None:
-    """The first instalment that is not paid. What fell due before the register took the right in counts as paid."""
-    return next(schedule.unpaid(max(duty.since, schedule.part.stays[0].since)), None)
+    """Find the first unpaid instalment, if any. What fell due before the right entered the register counts as paid."""
+    since = max(duty.since, schedule.part.stays[0].since)
+    return next(schedule.unpaid(since), None)
 
 
 def begun(right: Right, name: str, case: RuleContext, office: OfficeId | None = None) -> Right:
-    """The right, for which a register follows a duty from today on: that of the entry, unless `office` is another."""
-    if followed(right, office or case.office, name):
+    """Return the right with this duty tracked from today on, in the register of `office` or else that of the entry."""
+    office = office or case.office
+    if followed(right, office, name):
         return right
-    duty = Duty(office or case.office, case.reference, name, case.today)
+    duty = Duty(office, case.reference, name, case.today)
     return with_lapses(right.with_items(duties=(*right.items.duties, duty)), case)
 
 
 def with_lapses(right: Right, case: RuleContext) -> Right:
-    """The right, whose part in this register ends when a followed duty is missed. So do parts that silence opens."""
+    """Return the right with the day on which its part in this register lapses if no further duty is performed.
 
-    def dated(part: RegisterPart) -> RegisterPart:
+    The same is done for the parts that an office's silence will open (`Right.tacit`).
+    """
+
+    def set_lapse(part: RegisterPart) -> RegisterPart:
         law = case.laws[part.office]
         if right.kind not in law.kinds or not as_of(part, case.today).is_live:
             return part
-        duties = (one for one in right.items.duties if one.office == part.office)
         lapses = (
-            _lapse(one, Schedule(one.name, right, replace(part, lapse=None), law))
-            for one in duties
-            if one.name not in {RENEWAL_FEE, ROYALTY}
+            _lapse(duty, Schedule(duty.name, right, replace(part, lapse=None), law))
+            for duty in right.items.duties
+            if duty.office == part.office and duty.name not in {RENEWAL_FEE, ROYALTY}
         )
-        return replace(part, lapse=min(filter(None, lapses), key=lambda one: one.day, default=None))
+        first_lapse = min(filter(None, lapses), key=lambda lapse: lapse.day, default=None)
+        return replace(part, lapse=first_lapse)
 
-    parts = tuple(dated(part) if part.office == case.office else part for part in right.parts)
-    return replace(right, parts=parts, tacit=tuple(map(dated, right.tacit)))
+    parts = tuple(set_lapse(part) if part.office == case.office else part for part in right.parts)
+    return replace(right, parts=parts, tacit=tuple(map(set_lapse, right.tacit)))
 
 
 def _lapse(duty: Duty, schedule: Schedule) -> Lapse | None:
+    """Find the lapse that follows if the next instalment is missed. Return None if no instalment is to come."""
     missed = next_due(duty, schedule)
     if missed is None:
         return None
-    days = {
+
+    date_by_rule = {
         "anniversary": missed.anniversary,
         "due": missed.due_on,
         "grace-end": missed.grace_end,
         "last-day": missed.last_day,
     }
-    last = days.get(schedule.fact("counts_from"), None if schedule.law.has(clauses.LAPSE_DAY) else missed.last_day)
-    return Lapse(day_after(missed.last_day), last and day_after(last), duty.name)
+    default_date = None if schedule.law.has(clauses.LAPSE_DAY) else missed.last_day
+    last_day_in_force = date_by_rule.get(schedule.fact("counts_from"), default_date)
+    effective_from = day_after(last_day_in_force) if last_day_in_force else None
+    return Lapse(day_after(missed.last_day), effective_from, duty.name)

@@ -1,10 +1,10 @@
-"""Finds the earlier mark that conflicts with a later one in the same register.
+"""Find the earlier mark that conflicts with a later one in the same register.
 
 Two marks conflict if they have the same words and a common Nice class, and the earlier one is live and has an owner
 who does not own the later one. Case, spacing and Unicode form do not matter; marks without words never conflict.
 A mark ranks from its filing date, or from its priority date (Paris Convention Art. 4B).
 
-Not here: similar words or goods, consent, and marks in other registers.
+Similar words or goods, consent, and marks in other registers are not considered.
 """
 
 import sys
@@ -17,14 +17,15 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Right
 
 EXAMINED = "registers.trade-mark.examination.earlier_marks"
-"""The fact that an office refuses a mark for an earlier one of its own motion."""
+"""The legal fact that an office examines for earlier marks of its own motion."""
 
 
 class MarkIndex:
-    """The marks in the registers of `offices`, by words. `find` returns the current value of a right.
+    """An index of the marks in the registers of `offices`, by their words. `find` looks up a right's current value.
 
-    Most words belong to one mark, which costs one dictionary entry. Further marks are grouped by register, class and
-    owners, so that a search skips the applicant's own marks at once. A search removes the outdated entries it meets.
+    Most words belong to a single mark, which costs one entry in `_first`. Further marks with the same words are
+    grouped in `_further` by register, class and owners, so that a search skips the applicant's own marks at once. A
+    search removes the outdated entries that it meets.
     """
 
     __slots__ = ("_find", "_first", "_further", "_offices")
@@ -39,17 +40,24 @@ class MarkIndex:
         """Index a new or changed right."""
         if not right.words or right.kind is not Kind.TRADE_MARK:
             return
-        named = (*(part.office for part in right.parts), *(asked.office for asked in right.awaiting))
-        offices = [office for office in named if office in self._offices]
-        # Interned, so that the replicas of a simulation share the text.
-        words = sys.intern(normalise_mark(right.words)) if offices else ""
-        if not words or self._first.setdefault(words, right.id) == right.id:
+        all_offices = (*(part.office for part in right.parts), *(designation.office for designation in right.awaiting))
+        offices = [office for office in all_offices if office in self._offices]
+        if not offices:
             return
+        # Interned, so that the replicas of a simulation share the text.
+        words = sys.intern(normalise_mark(right.words))
+        if not words:
+            return
+        first_id = self._first.setdefault(words, right.id)
+        if first_id == right.id:
+            return
+
         for office in offices:
-            for number in right.scope:
-                names = self._further.setdefault((words, office, number), {}).setdefault(_owners(right), [])
-                if names[-1:] != [right.id]:
-                    names.append(right.id)
+            for nice_class in right.scope:
+                ids_by_owners = self._further.setdefault((words, office, nice_class), {})
+                right_ids = ids_by_owners.setdefault(_collect_owners(right), [])
+                if not right_ids or right_ids[-1] != right.id:
+                    right_ids.append(right.id)
 
     def earlier(self, later: Right, office: OfficeId, today: date) -> Right | None:
         """Return a mark that conflicts with `later` at this office. `today` must not decrease between calls."""
@@ -57,77 +65,88 @@ class MarkIndex:
             return None
         if self.rank(later, office, today) is None:
             return None
-        for number, other in self._candidates(later, _owners(later), office, today):
-            # Of two unanswered designations, the one that is answered first wins.
-            if other.id == later.id or (later.designation(office) and other.designation(office)):
+
+        for nice_class, candidate in self._find_candidates(later, _collect_owners(later), office, today):
+            if candidate.id == later.id:
                 continue
-            if (self.rank(other, office, today, number) or date.max) <= (
-                self.rank(later, office, today, number) or date.min
-            ):
-                return other
+            # Of two unanswered designations, the one that is answered first wins.
+            if later.designation(office) and candidate.designation(office):
+                continue
+            candidate_rank = self.rank(candidate, office, today, nice_class) or date.max
+            later_rank = self.rank(later, office, today, nice_class) or date.min
+            if candidate_rank <= later_rank:
+                return candidate
         return None
 
-    def rank(self, right: Right, office: OfficeId, today: date, number: int | None = None) -> date | None:
+    def rank(self, right: Right, office: OfficeId, today: date, nice_class: int | None = None) -> date | None:
         """Return the date from which a mark ranks at this office; None if it is neither live nor designated there.
 
-        A priority may cover some classes only, so `number` asks for one class.
+        A priority may cover only some classes, so the rank can be asked for one `nice_class`.
         """
         part = right.part(office, today)
         if part is None or not part.is_live:
-            asked = right.designation(office)
-            return (right.inherited_rank(asked.ranks_from, number) or asked.asked_on) if asked else None
+            designation = right.designation(office)
+            if designation is None:
+                return None
+            return right.inherited_rank(designation.ranks_from, nice_class) or designation.asked_on
         if right.basis is not None or part.route:
-            return right.ranks_from(part, number)
-        claimed = self._find(right.priority_of) if right.priority_of and office == right.origin else None
-        return (
-            claimed.filed_on
-            if claimed and normalise_mark(claimed.words) == normalise_mark(right.words)
-            else part.filed_on
-        )
+            return right.ranks_from(part, nice_class)
+
+        if right.priority_of and office == right.origin:
+            first_filing = self._find(right.priority_of)
+            if first_filing and normalise_mark(first_filing.words) == normalise_mark(right.words):
+                return first_filing.filed_on
+        return part.filed_on
 
     def alike(self, right: Right, office: OfficeId, today: date) -> Iterator[Right]:
         """Yield the other live marks at this office that have the same words and a common class, whoever owns them."""
-        if office in self._offices and right.kind is Kind.TRADE_MARK:
-            yield from (
-                other for _, other in self._candidates(right, frozenset(), office, today) if other.id != right.id
-            )
+        if office not in self._offices or right.kind is not Kind.TRADE_MARK:
+            return
+        for _, candidate in self._find_candidates(right, frozenset(), office, today):
+            if candidate.id != right.id:
+                yield candidate
 
-    def _candidates(
+    def _find_candidates(
         self, later: Right, applicants: frozenset[PartyId], office: OfficeId, today: date
     ) -> Iterator[tuple[int, Right]]:
-        """Yield the live marks of others than `applicants` with the same words and a common class, and that class."""
+        """Yield each common class and live mark with the same words that has an owner other than `applicants`."""
         words = normalise_mark(later.words)
         if words not in self._first:
             return
 
-        def current(name: RightId, number: int) -> Right | None:
-            right = self._find(name)
-            fits = (
-                right
-                and number in right.scope
-                and normalise_mark(right.words) == words
-                and self.rank(right, office, today)
-            )
-            part = right.part(office, today) if right and fits else None
-            is_struck = right and part and part.is_live and number not in right.classes_in(part)
-            return right if fits and not is_struck else None
+        def find_if_current(right_id: RightId, nice_class: int) -> Right | None:
+            """Find an indexed mark, or None if it no longer has these words and this class at the office."""
+            right = self._find(right_id)
+            if right is None or nice_class not in right.scope or normalise_mark(right.words) != words:
+                return None
+            if self.rank(right, office, today) is None:
+                return None
+            part = right.part(office, today)
+            has_lost_class = part and part.is_live and nice_class not in right.classes_in(part)
+            return None if has_lost_class else right
 
-        own = later.part(office, today)
-        for number in later.classes_in(own) if own and own.is_live else later.scope:
-            if (first := current(self._first[words], number)) and not _owners(first) <= applicants:
-                yield number, first
-            groups = self._further.get((words, office, number), {})
-            emptied = []
-            for owners, names in groups.items():
-                for place in () if owners <= applicants else reversed(range(len(names))):
-                    if (right := current(names[place], number)) and _owners(right) == owners:
-                        yield number, right
+        later_part = later.part(office, today)
+        classes = later.classes_in(later_part) if later_part and later_part.is_live else later.scope
+        for nice_class in classes:
+            first_mark = find_if_current(self._first[words], nice_class)
+            if first_mark and not _collect_owners(first_mark) <= applicants:
+                yield nice_class, first_mark
+
+            ids_by_owners = self._further.get((words, office, nice_class), {})
+            empty_groups = []
+            for owners, right_ids in ids_by_owners.items():
+                # Backwards, so that outdated entries can be deleted on the way.
+                indices = () if owners <= applicants else reversed(range(len(right_ids)))
+                for index in indices:
+                    mark = find_if_current(right_ids[index], nice_class)
+                    if mark and _collect_owners(mark) == owners:
+                        yield nice_class, mark
                     else:
-                        del names[place]
-                if not names:
-                    emptied.append(owners)
-            for owners in emptied:
-                del groups[owners]
+                        del right_ids[index]
+                if not right_ids:
+                    empty_groups.append(owners)
+            for owners in empty_groups:
+                del ids_by_owners[owners]
 
 
 def normalise_mark(words: str) -> str:
@@ -135,5 +154,5 @@ def normalise_mark(words: str) -> str:
     return " ".join(normalize("NFKC", words).casefold().split())
 
 
-def _owners(right: Right) -> frozenset[PartyId]:
+def _collect_owners(right: Right) -> frozenset[PartyId]:
     return frozenset(token.owner for token in right.title.tokens)

@@ -1,4 +1,4 @@
-"""Parses a ledger entry as far as its bytes allow, without raising, and finds the day from which it counts."""
+"""Parse a ledger entry as far as its bytes allow, without raising, and find the date from which it takes effect."""
 
 from datetime import date
 
@@ -44,13 +44,24 @@ def read(entry: SignedTransaction) -> ParsedEntry:
         content = entry.content
     except EncodingError:
         return ParsedEntry(entry.digest, OfficeId(""), 0, 0, "", "", RightId(""), None)
+
     action: Action | None
     try:
         action = decode_action(content.kind, content.payload)
         right = interned(action.right)
     except EncodingError:
-        action, right = None, RightId("")
-    enclosing = confidential_action_in(content.payload) if action else None
+        action = None
+        right = RightId("")
+
+    envelope = confidential_action_in(content.payload) if action else None
+    received_on = None
+    if action and content.payload.startswith(RECEIVED_PREFIX):
+        received_on = decode(content.payload, Received).day
+    fingerprint = None
+    if envelope and isinstance(envelope.contents, Fingerprint):
+        fingerprint = envelope.contents
+
+    is_confidential = envelope is not None
     return ParsedEntry(
         entry.digest,
         content.office,
@@ -60,23 +71,28 @@ def read(entry: SignedTransaction) -> ParsedEntry:
         content.kind,
         right,
         action,
-        enclosing is not None,
-        decode(content.payload, Received).day if action and content.payload.startswith(RECEIVED_PREFIX) else None,
-        enclosing.contents if enclosing and isinstance(enclosing.contents, Fingerprint) else None,
+        is_confidential,
+        received_on,
+        fingerprint,
     )
 
 
 def counts_from(parsed: ParsedEntry, law: OfficeLaw, today: date) -> date | str:
-    """Return the day from which an entry with a valid date counts on the ledger's day `today`, or a reason code."""
-    stated, signed = parsed.received_on, min(parsed.legal_date, today.toordinal())
-    if stated is not None and not law.has(clauses.RECEIPT):
+    """Return the effective date of an entry with a valid legal date, or the code of the reason to refuse it.
+
+    `today` is the ledger's date. Depending on the office's law, an entry counts from then or from its date of receipt.
+    """
+    stated_receipt = parsed.received_on
+    signed_on = min(parsed.legal_date, today.toordinal())
+    if stated_receipt is not None and not law.has(clauses.RECEIPT):
         return "unreadable"
-    if stated is not None and not 1 <= stated <= signed:
+    if stated_receipt is not None and not 1 <= stated_receipt <= signed_on:
         return "date-impossible"
-    # An office receives neither its own answers nor its own register.
+    # An office's own answers and imports are not received from anybody, so they have no date of receipt.
     if law.dated_by.model == "order" or isinstance(parsed.action, Answer | Import):
         return today
-    received = date.fromordinal(stated or signed)
-    if add_term(received, law.dated_by.at_most or USUAL_LIMIT) >= today:
-        return received
-    return "receipt-too-old" if stated or law.dated_by.at_most else today
+
+    received_on = date.fromordinal(stated_receipt or signed_on)
+    if add_term(received_on, law.dated_by.at_most or USUAL_LIMIT) >= today:
+        return received_on
+    return "receipt-too-old" if stated_receipt or law.dated_by.at_most else today

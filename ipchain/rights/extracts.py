@@ -1,6 +1,6 @@
-"""An extract: what one office's register says of one right on one day, as plain values for export.
+"""Build register extracts: what one office's register says of one right on one day, as plain values for export.
 
-Not here: the formats (`register_files.st96`, `report.register_tables`).
+The export formats are in `register_files.st96` and `report.register_tables`.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -24,11 +24,11 @@ from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 
 UNKNOWN_OFFICE: Final = "XX"
-"""The code of WIPO ST.3 for it."""
+"""The WIPO ST.3 code for an unknown office."""
 
 
 class Earlier(Struct, frozen=True, array_like=True, gc=False):
-    """The filing whose priority a right has, or its basic mark. `number` is its name if it has no number."""
+    """An earlier filing: the source of a right's priority, or its basic mark. Without a number, `number` is its id."""
 
     office: str
     number: str
@@ -36,11 +36,12 @@ class Earlier(Struct, frozen=True, array_like=True, gc=False):
 
 
 class Extract(Struct, frozen=True, array_like=True, gc=False):
-    """One right in one register. `state` has held since `since`; `last_day` is that of the paid term.
+    """One right in one register. `state` has held since `since`, and `last_day` is the last day of the paid term.
 
-    `licences` stand in this register or cover it, each with the day on which it ended here, if it has. `interests`
-    stand in it. `remarks` are codes for what the other fields do not show (`register_files.st96.NOT_CARRIED`).
-    `challenges` are pending, each as its ground and the day of its request; an imported one has neither.
+    `licences` are recorded in this register or cover its territory, each with the day on which it ended here, if any.
+    `interests` are those in force here. `remarks` are codes for what the other fields do not show
+    (`register_files.st96.NOT_CARRIED`). `challenges` are the pending ones, each as its ground and the day of its
+    request; an imported one has neither.
     """
 
     office: OfficeId
@@ -76,38 +77,62 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
 def extracts_of(
     rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw], on: date, only: Iterable[Right] | None = None
 ) -> Iterator[Extract]:
-    """One for each part in the registers with these laws: of all rights in the order of entry, or `only` of these."""
-    for right in rights.values() if only is None else only:
+    """Yield an extract for each part in the registers of the offices in `laws`.
+
+    The rights are taken in order of entry, unless `only` selects some.
+    """
+    selected_rights = rights.values() if only is None else only
+    for right in selected_rights:
         for part in right.parts_on(on):
-            if part.office in laws:
-                extract = _extract(right, part, rights, on, laws[part.office])
-                accounts = tuple(accounts_of(right, laws[part.office], on)) if right.items.duties else ()
-                yield replace(extract, accounts=accounts) if accounts else extract
+            if part.office not in laws:
+                continue
+            law = laws[part.office]
+            extract = _build_extract(right, part, rights, on, law)
+            accounts = tuple(accounts_of(right, law, on)) if right.items.duties else ()
+            yield replace(extract, accounts=accounts) if accounts else extract
 
 
-def _extract(right: Right, part: RegisterPart, rights: Mapping[RightId, Right], on: date, law: OfficeLaw) -> Extract:
-    office, international, basis = part.office, right.international, right.basis
+def _build_extract(
+    right: Right, part: RegisterPart, rights: Mapping[RightId, Right], on: date, law: OfficeLaw
+) -> Extract:
+    office = part.office
     registered_on = next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
     has_term = part.phase is Phase.PROTECTED or part.state in {State.EXPIRED, State.CEASED}
-    last_day = part.expires_on if has_term else None
+    expires_on = part.expires_on if has_term else None
+
+    basis = right.basis
     has_priority = basis is not None and basis.route == "priority" and (office == right.origin or part.route == "pct")
-    priority = basic_mark = None
+    priority = None
     if basis is not None and has_priority and basis.ranks_from:
-        earlier = _earlier(basis.right, None, rights)
-        priority = Earlier(earlier.office, earlier.number, basis.ranks_from)
+        first_filing = _describe_earlier_filing(basis.right, None, rights)
+        priority = Earlier(first_filing.office, first_filing.number, basis.ranks_from)
+
+    international = right.international
+    basic_mark = None
     if international is not None and part.route == "madrid":
-        basic_mark = _earlier(international.basis_in or right.id, international.basis, rights)
-    challenges = [one for one in right.items.challenges if one.office == office and one.result == "pending"]
-    grounds = tuple((one.ground, one.asked_on) for one in challenges if one.by)
-    if not grounds and part.state in OPPOSED and part.stays[1:]:  # an earlier law keeps no record of an opposition
-        grounds = (("opposition", part.stays[-1].since),)
+        basic_mark = _describe_earlier_filing(international.basis_in or right.id, international.basis, rights)
+
+    pending_challenges = [
+        challenge
+        for challenge in right.items.challenges
+        if challenge.office == office and challenge.result == "pending"
+    ]
+    grounds_and_dates = tuple(
+        (challenge.ground, challenge.asked_on) for challenge in pending_challenges if challenge.by
+    )
+    if not grounds_and_dates and part.state in OPPOSED and part.stays[1:]:
+        # Earlier editions of the law keep no item for an opposition.
+        grounds_and_dates = (("opposition", part.stays[-1].since),)
+
+    has_partial_priority = right.kind is Kind.TRADE_MARK and priority and basis and basis.classes != right.scope
+    is_transformed = basis and basis.route == "transformation" and office == right.origin
     remarks = {
         "frozen": part.frozen_by,
         "unrecorded": office in right.unrecorded_at,
         "title-elsewhere": right.title_place != "here",
-        "challenge": part.is_live and challenges,
-        "partial-priority": right.kind is Kind.TRADE_MARK and priority and basis and basis.classes != right.scope,
-        "transformation": basis and basis.route == "transformation" and office == right.origin,
+        "challenge": part.is_live and pending_challenges,
+        "partial-priority": has_partial_priority,
+        "transformation": is_transformed,
     }
     return Extract(
         office=office,
@@ -123,32 +148,40 @@ def _extract(right: Right, part: RegisterPart, rights: Mapping[RightId, Right], 
         filed_on=right.filed_on if part.route == "pct" else part.filed_on,
         published_on=next((stay.since for stay in part.stays if stay.state is State.PUBLISHED), None),
         registered_on=registered_on,
-        last_day=day_before(last_day) if last_day and law.has(clauses.LAST_DAY_COUNTS) else last_day,
-        is_last_term=last_day is not None and last_day == part.ends_on,
+        last_day=day_before(expires_on) if expires_on and law.has(clauses.LAST_DAY_COUNTS) else expires_on,
+        is_last_term=expires_on is not None and expires_on == part.ends_on,
         origin=right.origin,
         route=part.route,
         priority=priority,
         basic_mark=basic_mark,
-        licences=tuple(_licences(right, office, on)) if right.licences else (),
-        interests=tuple(one for one in right.standing_interests(on) if one.office == office),
+        licences=tuple(_list_licences(right, office, on)) if right.licences else (),
+        interests=tuple(interest for interest in right.standing_interests(on) if interest.office == office),
         remarks=tuple(code for code, applies in remarks.items() if applies),
-        challenges=grounds,
+        challenges=grounds_and_dates,
     )
 
 
-def _licences(right: Right, office: OfficeId, on: date) -> Iterator[tuple[Licence, date | None]]:
-    held = right.for_part(part) if (part := right.part(office, on)) else right
+def _list_licences(right: Right, office: OfficeId, on: date) -> Iterator[tuple[Licence, date | None]]:
+    """Yield the licences that are recorded at this office or cover it, each with the day on which it ended there."""
+    part = right.part(office, on)
+    local_right = right.for_part(part) if part else right
     for licence in with_ends(right.licences):
         if office == licence.office or office in licence.territory:
-            end = held.end_of(licence, office, on)
+            end = local_right.end_of(licence, office, on)
             yield licence, end.day if end else None
 
 
-def _earlier(name: RightId, office: OfficeId | None, rights: Mapping[RightId, Right]) -> Earlier:
-    """One that is not on the ledger came with an import, and is named after its office and number."""
-    right = rights.get(name)
-    part = right and next((one for one in right.parts if one.office == (office or right.origin)), None)
-    if part:
-        return Earlier(part.office, part.number or name, part.filed_on)
-    prefix, _, number = name.partition("-")
-    return Earlier(prefix, number, None) if len(prefix) == 2 else Earlier(office or UNKNOWN_OFFICE, name, None)
+def _describe_earlier_filing(right_id: RightId, office: OfficeId | None, rights: Mapping[RightId, Right]) -> Earlier:
+    """Describe a right's filing at this office, or by default at its office of origin.
+
+    A right that is not on the ledger was named by an import, and its id consists of its office and number.
+    """
+    if right := rights.get(right_id):
+        for part in right.parts:
+            if part.office == (office or right.origin):
+                return Earlier(part.office, part.number or right_id, part.filed_on)
+
+    prefix, _, number = right_id.partition("-")
+    if len(prefix) == 2:
+        return Earlier(prefix, number, None)
+    return Earlier(office or UNKNOWN_OFFICE, right_id, None)

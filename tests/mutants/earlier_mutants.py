@@ -46,7 +46,7 @@ EARLIER = (
     own_edit("F13", "hub", "a co-owner's sale of more than its share is entered",
              title.transferred, "title.share_of(assignor) < share", "not title.share_of(assignor)"),
     own_edit("F14", "hub", "the seller of some goods keeps them too",
-             dealing._divided, "replace(right, scope=rest)", "right"),
+             dealing._divided, "replace(right, scope=remaining_goods)", "right"),
     own_edit("F15", "hub", "a right that has reached its longest term is renewed",
              maintenance._renew_part, "part.expires_on >= part.ends_on", "part.expires_on > part.ends_on"),
     own_edit("F16", "hub", "an insolvent owner surrenders without the administrator",

@@ -38,12 +38,12 @@ def test_a_restart_that_forgets_the_view_of_a_timeout_certificate_is_found():
 @pytest.mark.parametrize("target", ["law", "hub"])
 def test_use_that_counts_at_another_office_is_found(target):
     assert "register-rules" in found_in(
-        target, edited(challenges._uses_that_count, "use.office == one.office and ", "")
+        target, edited(challenges._uses_that_count, "use.office == challenge.office and ", "")
     )
 
 
 def test_use_by_a_licensee_of_another_territory_is_found():
-    assert "register-rules" in found_in("law", edited(challenges.use, " and case.office in one.territory", ""))
+    assert "register-rules" in found_in("law", edited(challenges.use, " and case.office in licence.territory", ""))
 
 
 def test_parties_without_title_try_every_dealing():
