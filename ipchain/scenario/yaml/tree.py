@@ -33,7 +33,7 @@ from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, fast_e
 from ipchain.structs import replaceable
 
 # (part of the parser's message, our message, suggestion)
-_PLAIN_WORDS: Final = (
+_EXPLANATIONS: Final = (
     ("mapping values are not allowed here", "a colon is not possible here", 'put the text in quotes: "..."'),
     ("while scanning a quoted scalar", "a quote is opened here and never closed", "close it with the same quote"),
     ("could not find expected ':'", "this line is no 'key: value'", "write a colon and a space after the key"),
@@ -55,112 +55,136 @@ _PLAIN_WORDS: Final = (
     ("while scanning an alias", "'*' cannot begin a value", 'put the text in quotes: "..."'),
 )
 # These errors are shown where the quote or bracket was opened.
-_AT_THE_START: Final = (
+_REPORTED_AT_OPENING: Final = (
     "while scanning a quoted scalar",
     "while parsing a flow sequence",
     "while parsing a flow mapping",
 )
 _LONG_ESCAPE: Final = re.compile(r"\\U[0-9A-Fa-f]{8}")
-_KEY_FIRST: Final = re.compile(r"^(\s*(?:- +)?)[A-Za-z_][\w-]*:(?=\s|$)")
-_ALONE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*)\s*$")
-_NO_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
+_LEADING_KEY: Final = re.compile(r"^(\s*(?:- +)?)[A-Za-z_][\w-]*:(?=\s|$)")
+_LONE_WORD: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*)\s*$")
+_KEY_WITHOUT_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
 
 
 def translated(error: NotYaml, source: Source) -> Problem:
-    """A parser error as E101, or as E110 if a typographic character caused it."""
-    message = f"{error.context} {error.problem}"
-    early = error.context_mark is not None and message.startswith(_AT_THE_START)
-    mark = error.context_mark if early else error.problem_mark or error.context_mark
+    """Turn a parser error into the problem E101, or into E110 if a typographic character caused it."""
+    parser_message = f"{error.context} {error.problem}"
+    if error.context_mark is not None and parser_message.startswith(_REPORTED_AT_OPENING):
+        mark: tuple[int, int] | None = error.context_mark
+    else:
+        mark = error.problem_mark or error.context_mark
     if mark is None:
         return unplaced(source)
+
+    # The parser counts lines and columns from 0, and may point past the last line.
     line = min(mark[0], max(0, len(source.lines) - 1))
     column = mark[1] if mark[0] == line else 0
     if source.lines and source.lines[line].startswith("```"):
-        said = "three backticks mark a quotation in a chat or a web page, and are no part of the scenario"
-        return Problem(
-            "E101", Position(source, line + 1, 1, len(source.lines[line])), said, "delete this line", wide=True
-        )
-    if problem := _damaged_near(source, line):
+        message = "three backticks mark a quotation in a chat or a web page, and are no part of the scenario"
+        position = Position(source, line + 1, 1, len(source.lines[line]))
+        return Problem("E101", position, message, "delete this line", wide=True)
+    if problem := _check_typography(source, line):
         return problem
-    if problem := _missing_space(source, line):
+    if problem := _check_missing_space(source, line):
         return problem
-    if problem := _too_deep(source, line, column):
+    if problem := _check_excess_indentation(source, line, column):
         return problem
-    if problem := _missing_colon(source, line):
+    if problem := _check_missing_colon(source, line):
         return problem
-    for part, said, note in _PLAIN_WORDS:
-        if part in message:
-            return Problem("E101", Position(source, line + 1, column + 1), said, note, wide=True)
-    said = f"this is not YAML: {truncate(str(error.problem or error.context or 'unreadable'))}"
-    return Problem("E101", Position(source, line + 1, column + 1), said, wide=True)
+
+    position = Position(source, line + 1, column + 1)
+    for fragment, message, note in _EXPLANATIONS:
+        if fragment in parser_message:
+            return Problem("E101", position, message, note, wide=True)
+    cause = str(error.problem or error.context or "unreadable")
+    return Problem("E101", position, f"this is not YAML: {truncate(cause)}", wide=True)
 
 
 def unplaced(source: Source) -> Problem:
-    """For a failure of the parser that has no place: the first long escape, else the beginning of the file."""
-    for number, line in enumerate(source.lines, 1):
-        if found := _LONG_ESCAPE.search(line):
-            spot = Position(source, number, found.start() + 1, len(found[0]))
-            return Problem("E108", spot, "this escape stands for no character", "write the character itself", wide=True)
+    """Place a parser error that has no position at the first eight-digit escape, or else at the start of the file."""
+    for line_number, line in enumerate(source.lines, 1):
+        if escape := _LONG_ESCAPE.search(line):
+            position = Position(source, line_number, escape.start() + 1, len(escape[0]))
+            message = "this escape stands for no character"
+            return Problem("E108", position, message, "write the character itself", wide=True)
     return Problem("E101", Position(source, 1, 1), "this is not YAML, and the parser does not say where")
 
 
-def _damaged_near(source: Source, line: int) -> Problem | None:
-    """The first sign of a word processor on the line or the one before, where a line without colon begins."""
-    for number in (line, line - 1):
-        found = damage_in(source.lines[number].split(" #")[0]) if 0 <= number < len(source.lines) else None
-        if found is not None:
-            character = source.lines[number][found]
-            said = f"{name_of(character)} stands where YAML expects a plain character"
-            spot = Position(source, number + 1, found + 1)
-            return Problem("E110", spot, said, f"write {DAMAGE[character].instead}", wide=True)
+def _check_typography(source: Source, line: int) -> Problem | None:
+    """Detect a typographic character on this line, or on the one before, where a key without a colon would begin."""
+    for index in (line, line - 1):
+        if not 0 <= index < len(source.lines):
+            continue
+        without_comment = source.lines[index].split(" #")[0]
+        column = damage_in(without_comment)
+        if column is not None:
+            character = without_comment[column]
+            message = f"{name_of(character)} stands where YAML expects a plain character"
+            position = Position(source, index + 1, column + 1)
+            return Problem("E110", position, message, f"write {DAMAGE[character].instead}", wide=True)
     return None
 
 
-def _missing_space(source: Source, line: int) -> Problem | None:
-    for number in (line, line - 1):
-        if 0 <= number < len(source.lines) and (found := _NO_SPACE.match(source.lines[number])):
-            spot = Position(source, number + 1, found.end(), 1)
-            return Problem(
-                "E101", spot, f"a space is missing after '{found[1]}:'", f"write '{found[1]}: ...'", wide=True
-            )
+def _check_missing_space(source: Source, line: int) -> Problem | None:
+    """Detect `key:value` on this line or the one before."""
+    for index in (line, line - 1):
+        if not 0 <= index < len(source.lines):
+            continue
+        if match := _KEY_WITHOUT_SPACE.match(source.lines[index]):
+            key = match[1]
+            position = Position(source, index + 1, match.end(), 1)
+            return Problem("E101", position, f"a space is missing after '{key}:'", f"write '{key}: ...'", wide=True)
     return None
 
 
-def _missing_colon(source: Source, line: int) -> Problem | None:
+def _check_missing_colon(source: Source, line: int) -> Problem | None:
     """Detect a key without a colon. The parser reports only the colon on the next line."""
-    above = next((n for n in range(line - 1, -1, -1) if source.lines[n].strip()), None)
-    alone = _ALONE.match(source.lines[above]) if above is not None else None
-    if above is None or alone is None or _depth(source.lines[line]) < _depth(source.lines[above]):
+    previous_line = _find_previous_line(source, line)
+    if previous_line is None:
         return None
-    spot = Position(source, above + 1, alone.start(1) + 1, len(alone[1]))
-    return Problem("E101", spot, f"a colon is missing after '{alone[1]}'", f"write '{alone[1]}:'", wide=True)
+    match = _LONE_WORD.match(source.lines[previous_line])
+    if match is None or _measure_indent(source.lines[line]) < _measure_indent(source.lines[previous_line]):
+        return None
+
+    key = match[1]
+    position = Position(source, previous_line + 1, match.start(1) + 1, len(key))
+    return Problem("E101", position, f"a colon is missing after '{key}'", f"write '{key}:'", wide=True)
 
 
-def _depth(line: str) -> int:
+def _check_excess_indentation(source: Source, line: int, column: int) -> Problem | None:
+    """Detect a key indented below a key that has a value. The parser reads it as part of that value."""
+    previous_line = _find_previous_line(source, line)
+    if previous_line is None:
+        return None
+    key = _LEADING_KEY.match(source.lines[line])
+    previous_key = _LEADING_KEY.match(source.lines[previous_line])
+    if key is None or previous_key is None:
+        return None
+
+    colon_column = key.end() - 1
+    indent = len(key[1])
+    if colon_column != column or indent <= len(previous_key[1]):
+        return None
+    message = f"this line is indented deeper than line {previous_line + 1}, which has its value already"
+    return Problem("E101", Position(source, line + 1, indent + 1), message, "begin both in the same column", wide=True)
+
+
+def _find_previous_line(source: Source, line: int) -> int | None:
+    """Return the index of the nearest line above that is not blank, or None."""
+    return next((index for index in reversed(range(line)) if source.lines[index].strip()), None)
+
+
+def _measure_indent(line: str) -> int:
     return len(line) - len(line.lstrip())
 
 
-def _too_deep(source: Source, line: int, column: int) -> Problem | None:
-    """Detect a key indented below a key that has a value. The parser reads it as part of that value."""
-    above = next((n for n in range(line - 1, -1, -1) if source.lines[n].strip()), None)
-    if above is None:
-        return None
-    here, before = _KEY_FIRST.match(source.lines[line]), _KEY_FIRST.match(source.lines[above])
-    if here is None or before is None or here.end() - 1 != column or len(here[1]) <= len(before[1]):
-        return None
-    said = f"this line is indented deeper than line {above + 1}, which has its value already"
-    return Problem(
-        "E101", Position(source, line + 1, len(here[1]) + 1), said, "begin both in the same column", wide=True
-    )
-
-
 KNOWN_FILES: Final = 8
-"""The size of the parse cache. All cells of a comparison come from the same few files."""
+"""The number of parsed files to cache. All cells of a comparison come from the same few files."""
 
 
 @dataclass(frozen=True, slots=True)
 class ScalarNode:
-    """One value, as text. `quoted` is True for values in quotes and for block text (`>` and `|`)."""
+    """One value as text, at the position `spot`. `quoted` is True for quoted values and block text (`>` and `|`)."""
 
     spot: Position
     text: str
@@ -169,7 +193,7 @@ class ScalarNode:
 
 @replaceable
 class ListNode(Struct, frozen=True):
-    """Values in a row, in block (`- a`) or flow (`[a]`) style."""
+    """A sequence, in block (`- a`) or flow (`[a]`) style."""
 
     spot: Position
     items: tuple["Node", ...]
@@ -184,25 +208,25 @@ class Entry(Struct, frozen=True):
 
 @replaceable
 class MapNode(Struct, frozen=True):
-    """Keys with values, in the order of the file; no key stands twice."""
+    """A mapping, with its entries in the order of the file. No key occurs twice."""
 
     spot: Position
     entries: tuple[Entry, ...]
 
     def get(self, key: str) -> "Node | None":
-        """The value under a key, or None if the key is not written."""
+        """Return the value of a key, or None if the key is absent."""
         entry = self.entry(key)
         return entry.value if entry else None
 
     def entry(self, key: str) -> Entry | None:
-        """The key with its place and its value, or None."""
+        """Return the entry with this key, or None if the key is absent."""
         for entry in self.entries:
             if entry.key.text == key:
                 return entry
         return None
 
     def keys(self) -> tuple[str, ...]:
-        """All keys, in order."""
+        """Return all keys, in the order of the file."""
         return tuple(entry.key.text for entry in self.entries)
 
 
@@ -210,7 +234,7 @@ Node = ScalarNode | ListNode | MapNode
 
 
 def read_tree(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> Node:
-    """The tree of one file. `name` is what messages call the file.
+    """Parse one file into a tree. `name` is what messages call the file.
 
     Raises ScenarioError with every problem found (codes E101 and E104 to E113), and nothing else.
     """
@@ -221,131 +245,141 @@ def read_tree(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> No
 
 
 def scenario_tree(raw: bytes, name: str, *, allow_large: bool) -> tuple[Node | None, tuple[Problem, ...]]:
-    """`tree_and_problems` with the limits of a scenario, and cached."""
-    tree, problems = _cached(raw, name, SCENARIO)
+    """Parse a scenario file, with a cache. With `allow_large`, retry under higher limits if it is too large."""
+    tree, problems = _parse_cached(raw, name, SCENARIO)
     if allow_large and any(problem.code == "E107" for problem in problems):
-        return _cached(raw, name, LARGE_SCENARIO)
+        return _parse_cached(raw, name, LARGE_SCENARIO)
     return tree, problems
 
 
 def tree_and_problems(
     raw: str | bytes, name: str, limits: TextLimits = DATA_FILE
 ) -> tuple[Node | None, tuple[Problem, ...]]:
-    """The tree as far as it could be read, and what is wrong with the file; both may be there."""
+    """Parse a file, and return its tree and its problems. There can be both; the tree is None if parsing failed."""
     problems: list[Problem] = []
     source = Source(name, ())
     tree: Node | None = None
     try:
         source, text = checked_text(raw, name, limits)
-        found = len(problems)
         try:
-            tree = _Builder(
-                source, guarded_events(source, fast_events(source, text), problems, limits), problems
-            ).document()
+            events = guarded_events(source, fast_events(source, text), problems, limits)
+            tree = _TreeBuilder(source, events, problems).build()
         except NeedsFullParser:
-            del problems[found:]
-            tree = _Builder(
-                source, guarded_events(source, full_events(source, text), problems, limits), problems
-            ).document()
-    except Refused as refused:
-        problems.append(refused.problem)
+            problems.clear()
+            events = guarded_events(source, full_events(source, text), problems, limits)
+            tree = _TreeBuilder(source, events, problems).build()
+    except Refused as refusal:
+        problems.append(refusal.problem)
     except NotYaml as error:
         problems.append(translated(error, source))
     return tree, in_order(problems)
 
 
-_cached: Final = lru_cache(maxsize=KNOWN_FILES)(tree_and_problems)
+_parse_cached: Final = lru_cache(maxsize=KNOWN_FILES)(tree_and_problems)
 
 
-class _Builder:
-    """Events in, nodes out. Depth is bounded by the guard, so recursion is too."""
+class _TreeBuilder:
+    """Builds nodes from the parser's events. The guard limits the nesting depth, and so the recursion."""
 
     def __init__(self, source: Source, events: Iterator[Event], problems: list[Problem]) -> None:
         self._source = source
         self._events = events
         self._problems = problems
 
-    def document(self) -> Node | None:
+    def build(self) -> Node | None:
         tree: Node | None = None
         for event in self._events:
             if event.kind in {"scalar", "list", "map"}:
-                tree = self._node(event)
+                tree = self._build_node(event)
         if tree is None and not self._problems:
             self._problems.append(Problem("E101", Position(self._source, 1, 1), "the file is empty"))
         return tree
 
-    def _node(self, event: Event) -> Node:
+    def _build_node(self, event: Event) -> Node:
         if event.kind == "list":
-            return self._list(event)
+            return self._build_list(event)
         if event.kind == "map":
-            return self._map(event)
+            return self._build_map(event)
         # An alias has been reported, and counts as an empty value.
-        return ScalarNode(event.spot, self._text(event.text, event.spot), event.quoted)
+        return ScalarNode(event.spot, self._join_surrogates(event.text, event.spot), event.quoted)
 
-    def _list(self, start: Event) -> ListNode:
+    def _build_list(self, start: Event) -> ListNode:
         items = []
         for event in self._events:
             if event.kind == "end":
                 break
-            items.append(self._node(event))
+            items.append(self._build_node(event))
         return ListNode(start.spot, tuple(items))
 
-    def _map(self, start: Event) -> MapNode:
+    def _build_map(self, start: Event) -> MapNode:
         entries: dict[str, Entry] = {}
         for event in self._events:
             if event.kind == "end":
                 break
-            key = self._node(event)
-            value = self._node(next(self._events))
-            if isinstance(value, ScalarNode) and value.spot.line > key.spot.line and not (value.text or value.quoted):
+            key = self._build_node(event)
+            value = self._build_node(next(self._events))
+            has_no_value = isinstance(value, ScalarNode) and not (value.text or value.quoted)
+            if has_no_value and value.spot.line > key.spot.line:
                 # The parser places a missing value at the next token; show it at its key.
                 value = ScalarNode(key.spot, "")
+
             if not isinstance(key, ScalarNode):
-                said = "a key must be one word, not a list or a group of keys"
-                self._problems.append(Problem("E113", key.spot, said, wide=True))
-            elif (last := next(reversed(entries.values()), None)) and (number := _continued(last, key, value)):
-                entries[last.key.text] = Entry(last.key, number)
-            elif first := entries.get(key.text):
-                self._problems.append(_duplicate(key, first.key))
+                message = "a key must be one word, not a list or a group of keys"
+                self._problems.append(Problem("E113", key.spot, message, wide=True))
+            elif repaired_entry := _rejoin_thousands(entries, key, value):
+                entries[repaired_entry.key.text] = repaired_entry
+            elif earlier_entry := entries.get(key.text):
+                self._problems.append(_explain_duplicate_key(key, earlier_entry.key))
             else:
                 entries[key.text] = Entry(key, value)
         return MapNode(start.spot, tuple(entries.values()))
 
-    def _text(self, text: str, spot: Position) -> str:
+    def _join_surrogates(self, text: str, position: Position) -> str:
         try:
             text.encode()
         except UnicodeEncodeError:
-            # JSON writes characters beyond the first plane as two escapes; alone, such a half is no character.
-            whole = text.encode("utf-16-le", "surrogatepass").decode("utf-16-le", "replace")
-            if "\ufffd" in whole:
-                self._problems.append(Problem("E108", spot, "an escape here stands for half a character"))
-            return whole
+            # JSON escapes a character above U+FFFF as a pair of surrogates. A lone surrogate is no character.
+            joined = text.encode("utf-16-le", "surrogatepass").decode("utf-16-le", "replace")
+            if "\ufffd" in joined:
+                self._problems.append(Problem("E108", position, "an escape here stands for half a character"))
+            return joined
         return text
 
 
-def _continued(last: Entry, key: ScalarNode, value: Node) -> ScalarNode | None:
-    """The value of `{EM: 160,000}` as it is meant. YAML reads the value `160`, and a key `000` without one."""
-    return one_number(last.value, key) if isinstance(value, ScalarNode) and not value.text else None
+def _rejoin_thousands(entries: dict[str, Entry], key: ScalarNode, value: Node) -> Entry | None:
+    """Return the previous entry with its whole number if this key is the rest of that number, or else None.
+
+    YAML reads `{EM: 160,000}` as the value `160`, followed by a key `000` without a value.
+    """
+    if not entries or not isinstance(value, ScalarNode) or value.text:
+        return None
+    previous_entry = next(reversed(entries.values()))
+    number = one_number(previous_entry.value, key)
+    return Entry(previous_entry.key, number) if number else None
 
 
 def one_number(first: Node, second: Node) -> ScalarNode | None:
-    """Both as one value, if nothing but a comma stands between the digits that end one and begin the other."""
-    if not isinstance(first, ScalarNode) or not isinstance(second, ScalarNode) or first.quoted or second.quoted:
+    """Join two values that YAML split at a comma between digits. Return None if they are not written that way."""
+    if not isinstance(first, ScalarNode) or not isinstance(second, ScalarNode):
         return None
-    text, start = f"{first.text},{second.text}", first.spot
-    is_written_so = start.source.lines[start.line - 1].startswith(text, start.column - 1)
-    if not (is_written_so and first.text[-1:].isdigit() and second.text[:1].isdigit()):
+    if first.quoted or second.quoted:
         return None
-    return ScalarNode(replace(start, length=len(text)), text)
+
+    joined_text = f"{first.text},{second.text}"
+    start = first.spot
+    are_adjacent = start.source.lines[start.line - 1].startswith(joined_text, start.column - 1)
+    if not (are_adjacent and first.text[-1:].isdigit() and second.text[:1].isdigit()):
+        return None
+    return ScalarNode(replace(start, length=len(joined_text)), joined_text)
 
 
-def _duplicate(key: ScalarNode, first: ScalarNode) -> Problem:
-    before = first.spot.source.lines[first.spot.line - 1].strip()
+def _explain_duplicate_key(key: ScalarNode, earlier_key: ScalarNode) -> Problem:
+    earlier_line = earlier_key.spot.source.lines[earlier_key.spot.line - 1].strip()
     return Problem(
         "E104",
         key.spot,
         f"the key '{truncate(key.text)}' stands twice in this group",
         "take one of the two away",
-        (f"Line {first.spot.line} already says: {truncate(before)}",),
+        (f"Line {earlier_key.spot.line} already says: {truncate(earlier_line)}",),
         wide=True,
     )

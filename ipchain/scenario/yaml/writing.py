@@ -1,4 +1,4 @@
-"""Format texts, lists and groups as YAML."""
+"""Format strings, lists and mappings as YAML, in the style of scenario files."""
 
 import json
 import re
@@ -10,14 +10,14 @@ from msgspec import Struct
 from ipchain.structs import replaceable
 
 Data: TypeAlias = str | list["Data"] | dict[str, "Data"]
-"""All single values are text, as in a scenario file."""
+"""The contents of a YAML file. Every scalar is a string, as in a scenario file."""
 
-_PLAIN: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-])?", re.ASCII)
+_SAFE_WITHOUT_QUOTES: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-])?", re.ASCII)
 
 
 @replaceable
 class Line(Struct, frozen=True):
-    """One line, and the path of its key for looking up where it came from, or a remark of its own."""
+    """One line of YAML. Its comment is `remark`, or the origin of its value, which is looked up by the key's `path`."""
 
     text: str
     path: str = ""
@@ -25,62 +25,69 @@ class Line(Struct, frozen=True):
 
 
 def quoted(text: str, *, in_flow: bool = False) -> str:
-    """Text as YAML: plain where that is safe, else in double quotes."""
-    plain = _PLAIN.fullmatch(text) and not (in_flow and set(text) & set("()"))
-    return text if plain else json.dumps(text, ensure_ascii=False)
+    """Format a string as a YAML scalar, in double quotes unless it is safe without. `in_flow` means inside brackets."""
+    needs_quotes = not _SAFE_WITHOUT_QUOTES.fullmatch(text) or (in_flow and ("(" in text or ")" in text))
+    return json.dumps(text, ensure_ascii=False) if needs_quotes else text
 
 
 def format_inline_list(items: Sequence[str | int]) -> str:
-    """A list on one line."""
-    return f"[{', '.join(str(item) if isinstance(item, int) else quoted(item, in_flow=True) for item in items)}]"
+    """Format a list on one line, as `[a, b]`."""
+    scalars = (str(item) if isinstance(item, int) else quoted(item, in_flow=True) for item in items)
+    return f"[{', '.join(scalars)}]"
 
 
 def in_braces(values: Mapping[str, str]) -> str:
-    """A group of keys on one line."""
-    return f"{{{', '.join(f'{key}: {value}' for key, value in values.items())}}}"
+    """Format a mapping on one line, as `{a: 1, b: 2}`. The values must be YAML already."""
+    entries = ", ".join(f"{key}: {value}" for key, value in values.items())
+    return f"{{{entries}}}"
 
 
 def one_line(data: Data) -> str:
-    """YAML in brackets and braces. Text stays text, whatever signs it has."""
+    """Format nested data on one line, in YAML's flow style. Strings are quoted where they need it."""
     if isinstance(data, dict):
-        return f"{{{', '.join(f'{one_line(key)}: {one_line(one)}' for key, one in data.items())}}}"
+        entries = ", ".join(f"{one_line(key)}: {one_line(value)}" for key, value in data.items())
+        return f"{{{entries}}}"
     if isinstance(data, list):
         return f"[{', '.join(map(one_line, data))}]"
-    # YAML takes these for line breaks.
-    return re.sub("[\x85\u2028\u2029]", lambda found: json.dumps(found[0])[1:-1], quoted(data, in_flow=True))
+    # Escape the characters that YAML takes for line breaks.
+    return re.sub("[\x85\u2028\u2029]", lambda match: json.dumps(match[0])[1:-1], quoted(data, in_flow=True))
 
 
 def yaml_text(keys: Mapping[str, Data], depth: int = 2) -> str:
-    """A file with a line for each entry down to `depth`, so that an error shows only its own."""
-    return "".join(f"{line}\n" for key, value in keys.items() for line in _lines(one_line(key), value, depth))
+    """Format a whole file. Entries down to `depth` get a line each, so that an error quotes only the faulty entry."""
+    return "".join(f"{line}\n" for key, value in keys.items() for line in _format_block(one_line(key), value, depth))
 
 
-def _lines(key: str, value: Data, depth: int) -> Iterator[str]:
+def _format_block(key: str, value: Data, depth: int) -> Iterator[str]:
     if depth > 1 and isinstance(value, dict) and value:
         yield f"{key}:"
-        yield from (f"  {line}" for name, one in value.items() for line in _lines(one_line(name), one, depth - 1))
-    elif depth > 1 and isinstance(value, list) and any(isinstance(one, dict) for one in value):
+        for child_key, child_value in value.items():
+            for line in _format_block(one_line(child_key), child_value, depth - 1):
+                yield f"  {line}"
+    elif depth > 1 and isinstance(value, list) and any(isinstance(element, dict) for element in value):
         yield f"{key}:"
-        yield from (f"  - {one_line(one)}" for one in value)
+        for element in value:
+            yield f"  - {one_line(element)}"
     else:
         yield f"{key}: {one_line(value)}"
 
 
 def yes_no(*, value: bool) -> str:
-    """The word for a switch."""
+    """Format a boolean as `yes` or `no`."""
     return "yes" if value else "no"
 
 
 def entry_lines(texts: Mapping[str, str], line: int, **remarks: str) -> Iterator[Line]:
-    """One entry of a top-level list, a key per line. `line` is its line in the original file, or 0."""
+    """Format one entry of a top-level list, a key per line. `line` is its line in the original file, or 0."""
     for key, text in texts.items():
         remark = remarks.get(key, "")
         if key == "id":
-            yield Line(f"  - id: {text}", remark=": ".join(filter(None, (f"line {line}" if line else "", remark))))
+            origin = f"line {line}" if line else ""
+            yield Line(f"  - id: {text}", remark=": ".join(filter(None, (origin, remark))))
         else:
             yield Line(f"    {key}: {text}", remark=remark)
 
 
-def degrees_text(udeg: int) -> str:
-    """Millionths of a degree, as a scenario writes degrees."""
-    return f"{udeg / 1_000_000:.6f}".rstrip("0").rstrip(".")
+def degrees_text(microdegrees: int) -> str:
+    """Format millionths of a degree as decimal degrees, without trailing zeros."""
+    return f"{microdegrees / 1_000_000:.6f}".rstrip("0").rstrip(".")
