@@ -1,7 +1,7 @@
-"""The lines between the offices and the clients of the load: requests and replies take time.
+"""Simulate the links between offices and the clients of the load, so that requests and replies take time.
 
-The clients of an office share one line, which carries one message at a time in each direction and loses none. The
-clients of an office that does not run also cross the distance to the lone server.
+The clients of an office share one link, which carries one message at a time in each direction and loses none. If a
+single server replaces the offices, the clients also cross the distance from their home office to that server.
 """
 
 from collections.abc import Callable
@@ -18,37 +18,46 @@ from ipchain.trace import Replied
 
 
 class ClientLines:
-    """All such lines of one run."""
+    """All links between clients and offices in one run."""
 
     def __init__(self, world: DriverHost) -> None:
         scenario = world.scenario
         self._world = world
-        self._line = scenario.clients or ClientLine()
+        self._settings = scenario.clients or ClientLine()
         self._distances_us = delays_between(scenario.listed_offices, scenario.network) if scenario.is_lone else {}
         self._free_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
+        """When each direction of a link has transmitted its backlog."""
 
     def request(
         self, now: Micros, home: OfficeId, server: OfficeId, action: Request, deliver: Callable[[Request, Micros], None]
     ) -> None:
         """Send a request from a client at `home`. A filing is padded, so that the offices carry its size too."""
-        size, action = request_bytes(action), padded(action, self._line.request_bytes)
-        arrival = self._arrival(now, home, server, "request", max(size, self._line.request_bytes))
-        self._world.at(arrival, partial(deliver, action))
+        size_bytes = max(request_bytes(action), self._settings.request_bytes)
+        padded_action = padded(action, self._settings.request_bytes)
+        arrival = self._compute_arrival(now, home, server, "request", size_bytes)
+        self._world.at(arrival, partial(deliver, padded_action))
 
     def reply(
-        self, home: OfficeId, server: OfficeId, reference: str, go_on: Callable[[Micros], None] | None, now: Micros
+        self, home: OfficeId, server: OfficeId, reference: str, on_reply: Callable[[Micros], None] | None, now: Micros
     ) -> None:
-        """Send the reply to an executed request. The client calls `go_on` when it has it."""
+        """Send the reply to an executed request, and call `on_reply` when it reaches the client."""
 
         def arrive(then: Micros) -> None:
             self._world.record(then, Replied(reference, server))
-            if go_on is not None:
-                go_on(then)
+            if on_reply is not None:
+                on_reply(then)
 
-        self._world.at(self._arrival(now, server, home, "reply", self._line.reply_bytes), arrive)
+        self._world.at(self._compute_arrival(now, server, home, "reply", self._settings.reply_bytes), arrive)
 
-    def _arrival(self, now: Micros, start: OfficeId, end: OfficeId, direction: str, size: int) -> Micros:
-        if (bandwidth_bps := self._line.bandwidth_bps) is not None:
-            line = (start, end, direction)
-            now = self._free_at[line] = max(now, self._free_at.get(line, 0)) - (-size * 8_000_000 // bandwidth_bps)
-        return now + self._line.delay_us + self._distances_us.get((start, end), 0)
+    def _compute_arrival(
+        self, now: Micros, sender: OfficeId, receiver: OfficeId, direction: str, size_bytes: int
+    ) -> Micros:
+        """Queue a message on its link, and return when it arrives."""
+        sent_at = now
+        bandwidth_bps = self._settings.bandwidth_bps
+        if bandwidth_bps is not None:
+            link = (sender, receiver, direction)
+            transmission_us = -(-size_bytes * 8_000_000 // bandwidth_bps)  # rounded up
+            sent_at = max(now, self._free_at.get(link, 0)) + transmission_us
+            self._free_at[link] = sent_at
+        return sent_at + self._settings.delay_us + self._distances_us.get((sender, receiver), 0)

@@ -22,14 +22,14 @@ REMEMBERED: Final = 50
 class ClientRetries:
     """Retries requests while an `insist` fault is active. Call `filed` for every request."""
 
-    def __init__(self, world: DriverHost, on: Calendar) -> None:
+    def __init__(self, world: DriverHost, legal_date: Calendar) -> None:
         self._world = world
-        self._on = on
+        self._legal_date = legal_date
         self._faults = {fault.id: fault.what for fault in world.scenario.faults if isinstance(fault.what, Insist)}
-        self._filed: dict[OfficeId, deque[tuple[str, Request | ConfidentialRequest]]] = {
+        self._recent_requests: dict[OfficeId, deque[tuple[str, Request | ConfidentialRequest]]] = {
             office.code: deque(maxlen=REMEMBERED) for office in world.scenario.offices
         }
-        self._times: dict[str, int] = {}
+        self._retry_counts: dict[str, int] = {}
         """The number of retries, by active fault."""
 
     @property
@@ -40,35 +40,35 @@ class ClientRetries:
     def filed(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         """Remember a submitted request."""
         if self._faults:
-            self._filed[office].append((reference, request))
+            self._recent_requests[office].append((reference, request))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A fault begins or ends."""
+        """Start retrying when an `insist` fault begins, and record the number of retries when it ends."""
         if isinstance(event, FaultBegan) and event.fault in self._faults:
-            self._times[event.fault] = 0
+            self._retry_counts[event.fault] = 0
             self._retry(now, event.fault, event.targets)
-        elif isinstance(event, FaultEnded) and event.fault in self._times:
-            self._world.record(now, FaultHit(event.fault, self._times.pop(event.fault)))
+        elif isinstance(event, FaultEnded) and event.fault in self._retry_counts:
+            self._world.record(now, FaultHit(event.fault, self._retry_counts.pop(event.fault)))
 
     def close(self, now: Micros) -> None:
         """Record the retry counts of the faults that are still active."""
-        for name, times in self._times.items():
-            self._world.record(now, FaultHit(name, times))
+        for fault_id, retry_count in self._retry_counts.items():
+            self._world.record(now, FaultHit(fault_id, retry_count))
 
-    def _retry(self, now: Micros, name: str, targets: tuple[OfficeId, ...]) -> None:
-        if name not in self._times:
+    def _retry(self, now: Micros, fault_id: str, targets: tuple[OfficeId, ...]) -> None:
+        if fault_id not in self._retry_counts:
             return
-        what = self._faults[name]
+        insist = self._faults[fault_id]
         for office in targets:
-            for reference, request in tuple(self._filed[office]):
+            for reference, request in tuple(self._recent_requests[office]):
                 # Ballots and motions belong to one office. Other requests can go to any.
-                moves = what.elsewhere and isinstance(request, Action)
-                for place in self._filed if moves else (office,):
-                    if self._world.is_up(place):
-                        self._times[name] += 1
-                        self._world.submit(now, place, reference, request, self._on, _ignore)
-        self._world.at(now + what.every_us, lambda then: self._retry(then, name, targets))
+                goes_to_all = insist.elsewhere and isinstance(request, Action)
+                for receiver in self._recent_requests if goes_to_all else (office,):
+                    if self._world.is_up(receiver):
+                        self._retry_counts[fault_id] += 1
+                        self._world.submit(now, receiver, reference, request, self._legal_date, _ignore_acknowledgement)
+        self._world.at(now + insist.every_us, lambda then: self._retry(then, fault_id, targets))
 
 
-def _ignore(_now: Micros, _is_in: bool) -> None:  # noqa: FBT001 - the signature of `OnAccepted`
+def _ignore_acknowledgement(_now: Micros, _is_accepted: bool) -> None:  # noqa: FBT001 - the signature of `OnAccepted`
     """A retry ignores its acknowledgement."""

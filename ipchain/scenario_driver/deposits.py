@@ -1,7 +1,7 @@
-"""Carries the contents of deposits, which no message between offices does: to the depositor, and to their readers.
+"""Carry the confidential contents of deposits to the depositor and to their readers, outside the offices' messages.
 
-The depositor gets its own copy when the entry is final, and keeps it whatever is erased later.
-A step on a deposit is played by the deposit's ledger, also if the office that checks the text sits on another.
+The depositor gets its own copy when the entry is final, and keeps it even if the offices erase theirs later. A step on
+a deposit is run by the deposit's ledger, even if the office that checks the text belongs to another ledger.
 """
 
 from collections.abc import Callable, Iterable
@@ -10,7 +10,7 @@ from functools import partial
 from typing import Final
 
 from ipchain.names import Micros, OfficeId, PartyId, RightId
-from ipchain.office.disclosure import Disclosure as Shown
+from ipchain.office.disclosure import Disclosure as DisclosedText
 from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery
 from ipchain.rights.actions import Action, HandOut, Publish
 from ipchain.rights.items import Deposited
@@ -21,115 +21,142 @@ from ipchain.trace import CalendarJumped, EntryExecuted, Event, Listeners
 
 
 class Couriers:
-    """Plays `disclose` and `prove`, and what follows a deposit or its publication. `submit` is that of the clients."""
+    """Runs the steps `disclose` and `prove`, and delivers the contents after a deposit or its publication.
+
+    `submit` submits a request through the clients.
+    """
 
     def __init__(self, world: DriverHost, submit: Callable[[Micros, OfficeId, str, Action], None]) -> None:
         self._world: Final = world
         self._submit: Final = submit
         self._worlds = dict.fromkeys((office.code for office in world.scenario.offices), world)
-        """The offices that hear of this ledger's deposits."""
+        """The world of each office that is informed of this ledger's deposits."""
         self._steps: Final = {step.id: step for step in world.scenario.steps}
-        self._copies: dict[str, Shown] = {}
+        self._copies: dict[str, DisclosedText] = {}
+        """The depositor's copy of each deposit, by step."""
         self._unsettled = {step.id for step in world.scenario.steps if step.is_deposit}
         """The deposits that are neither refused nor collected yet."""
         self._refused: set[str] = set()
-        self._on_the_way: set[tuple[str, OfficeId]] = set()
+        self._in_transit: set[tuple[str, OfficeId]] = set()
         self._unreleased: dict[str, Deposited] = {}
         self._releases: dict[str, str] = {}
-        """The step of each deposit that an office publishes unasked, by the reference of that entry."""
+        """The step of each deposit that an office publishes of its own motion, by the reference of that entry."""
         self._hand_outs: dict[str, tuple[Disclosure, Ended]] = {}
 
-    def reach(self, other: DriverHost) -> None:
-        """The offices of another ledger hear of this one's deposits too."""
-        for office in other.scenario.offices:
-            self._worlds.setdefault(office.code, other)
+    def reach(self, other_world: DriverHost) -> None:
+        """Inform the offices of another ledger of this ledger's deposits too."""
+        for office in other_world.scenario.offices:
+            self._worlds.setdefault(office.code, other_world)
 
-    def _world_of(self, office: OfficeId) -> DriverHost:
+    def _get_world(self, office: OfficeId) -> DriverHost:
         return self._worlds[office]
 
-    def disclose(self, now: Micros, step: Step, act: Disclose, ended: Ended) -> None:
-        """An office shows a text to others. For a deposit it enters that first."""
-        source = self._steps[act.contents_of]
-        if source.id in self._unsettled or (source.id, act.at_office) in self._on_the_way:
-            self._world.at(now + RETRY_AFTER_US, lambda then: self.disclose(then, step, act, ended))
+    def disclose(self, now: Micros, step: Step, act: Disclose, on_ended: Ended) -> None:
+        """Have an office show a text to other offices. For a deposit, it first enters that on the ledger."""
+        source_step = self._steps[act.contents_of]
+        if source_step.id in self._unsettled or (source_step.id, act.at_office) in self._in_transit:
+            self._world.at(now + RETRY_AFTER_US, lambda then: self.disclose(then, step, act, on_ended))
             return
-        if source.id in self._refused:
-            ended(now, "refused", "unknown-deposit", ())
+        if source_step.id in self._refused:
+            on_ended(now, "refused", "unknown-deposit", ())
             return
 
-        def enter(then: Micros) -> None:
-            self._hand_outs[step.id] = disclosure, ended
-            self._submit(then, act.at_office, step.id, HandOut(RightId(source.right), source.office, source.id, act.to))
+        def enter_hand_out(then: Micros) -> None:
+            self._hand_outs[step.id] = disclosure, on_ended
+            hand_out = HandOut(RightId(source_step.right), source_step.office, source_step.id, act.to)
+            self._submit(then, act.at_office, step.id, hand_out)
 
-        disclosure = Disclosure(self._world_of, act, source.office, ended, enter if source.is_deposit else None)
+        disclosure = Disclosure(
+            self._get_world, act, source_step.office, on_ended, enter_hand_out if source_step.is_deposit else None
+        )
         disclosure.begin(now)
 
-    def prove(self, now: Micros, act: Prove, ended: Ended) -> None:
-        """The depositor shows its copy to an office."""
+    def prove(self, now: Micros, act: Prove, on_ended: Ended) -> None:
+        """Have the depositor show its copy to an office, which checks it against the ledger."""
 
-        def checked(then: Micros, reply: Answer) -> None:
-            ended(then, "invalid" if reply.reason else "valid", reply.reason, ())
+        def on_checked(then: Micros, reply: Answer) -> None:
+            on_ended(then, "invalid" if reply.reason else "valid", reply.reason, ())
 
         if act.contents_of in self._unsettled:
-            self._world.at(now + RETRY_AFTER_US, lambda then: self.prove(then, act, ended))
+            self._world.at(now + RETRY_AFTER_US, lambda then: self.prove(then, act, on_ended))
         elif act.contents_of in self._copies:
-            shown = to_show(self._copies[act.contents_of], altered=act.altered)
-            ask_when_known(self._world_of, now, act.at_office, ContentsCheck(shown), checked)
+            text = to_show(self._copies[act.contents_of], altered=act.altered)
+            ask_when_known(self._get_world, now, act.at_office, ContentsCheck(text), on_checked)
         else:
-            ended(now, "refused", "unknown-deposit", ())
+            on_ended(now, "refused", "unknown-deposit", ())
 
     @property
     def listeners(self) -> Listeners:
         """The events to observe; none without a deposit."""
-        return {CalendarJumped: (self._release_due,)} if any(one.is_deposit for one in self._steps.values()) else {}
+        has_deposits = any(step.is_deposit for step in self._steps.values())
+        return {CalendarJumped: (self._release_due,)} if has_deposits else {}
 
     def _release_due(self, now: Micros, event: Event) -> None:
-        """Each office enters the publication of its deposits whose day has come."""
+        """Have each office enter the publication of its deposits whose release date has come."""
         assert isinstance(event, CalendarJumped)
         today = date.fromisoformat(event.to)
-        for held in [one for one in self._unreleased.values() if one.release_on and one.release_on <= today]:
-            del self._unreleased[held.reference]
-            reference = f"release/{held.reference}"
-            self._releases[reference] = held.reference
-            self._submit(now, held.office, reference, Publish(held.right, *held.key, PartyId("")))
+        due_deposits = [
+            deposit for deposit in self._unreleased.values() if deposit.release_on and deposit.release_on <= today
+        ]
+        for deposit in due_deposits:
+            del self._unreleased[deposit.reference]
+            reference = f"release/{deposit.reference}"
+            self._releases[reference] = deposit.reference
+            self._submit(now, deposit.office, reference, Publish(deposit.right, *deposit.key, PartyId("")))
 
     def executed(self, now: Micros, event: EntryExecuted, decide: Callable[[Micros], None]) -> bool:
-        """Go on after an entry at its own office. True if its step is not decided yet: then `decide` may come later."""
-        step, is_taken = self._steps.get(event.reference), event.outcome != "refused"
+        """Continue after an office has executed its own entry.
+
+        Return True if the caller must not decide the entry's step yet. `decide` may then be called later.
+        """
+        step = self._steps.get(event.reference)
+        is_refused = event.outcome == "refused"
         if event.reference in self._hand_outs:
-            disclosure, ended = self._hand_outs.pop(event.reference)
-            self._world.at(now, disclosure.show if is_taken else lambda then: ended(then, "refused", event.reason, ()))
+            disclosure, on_ended = self._hand_outs.pop(event.reference)
+            if is_refused:
+                self._world.at(now, lambda then: on_ended(then, "refused", event.reason, ()))
+            else:
+                self._world.at(now, disclosure.show)
             return True
-        if step is not None and step.is_deposit and not is_taken:
-            self._unsettled.discard(step.id)
-            self._refused.add(step.id)
-        elif step is not None and step.is_deposit:
-            waits = not isinstance(step.act, Extend)  # an extension is decided by its answers
-            self._world.at(now, lambda then: self._collect(then, step, decide if waits else lambda _: None))
-            return waits
-        if is_taken and event.verb == "publish":
-            source = (
-                step.act.contents_of if step and isinstance(step.act, OnDeposit) else self._releases[event.reference]
-            )
-            self._unreleased.pop(source, None)
-            self._world.at(now, lambda then: self._deliver(then, source, self._worlds))
+
+        if step is not None and step.is_deposit:
+            if is_refused:
+                self._unsettled.discard(step.id)
+                self._refused.add(step.id)
+                return False
+            waits_for_copy = not isinstance(step.act, Extend)  # an extension is decided by its answers
+            self._world.at(now, lambda then: self._collect(then, step, decide if waits_for_copy else lambda _: None))
+            return waits_for_copy
+
+        if not is_refused and event.verb == "publish":
+            if step and isinstance(step.act, OnDeposit):
+                deposit_id = step.act.contents_of
+            else:
+                deposit_id = self._releases[event.reference]
+            self._unreleased.pop(deposit_id, None)
+            self._world.at(now, lambda then: self._deliver(then, deposit_id, self._worlds))
         return False
 
-    def _collect(self, now: Micros, step: Step, then_do: Callable[[Micros], None]) -> None:
-        def read(then: Micros, reply: Answer) -> None:
+    def _collect(self, now: Micros, step: Step, on_collected: Callable[[Micros], None]) -> None:
+        """Fetch the depositor's copy from the office, and deliver it to the deposit's holders."""
+
+        def on_answer(then: Micros, reply: Answer) -> None:
             if reply.disclosed is not None and reply.deposit is not None:
-                self._copies[step.id], self._unreleased[step.id] = reply.disclosed, reply.deposit
+                self._copies[step.id] = reply.disclosed
+                self._unreleased[step.id] = reply.deposit
                 self._deliver(then, step.id, reply.deposit.holders)
             self._unsettled.discard(step.id)
-            then_do(then)
+            on_collected(then)
 
-        ask_when_known(self._world_of, now, step.office, ContentsQuery(step.office, step.id), read)
+        ask_when_known(self._get_world, now, step.office, ContentsQuery(step.office, step.id), on_answer)
 
-    def _deliver(self, now: Micros, source: str, offices: Iterable[OfficeId]) -> None:
-        for office in offices if source in self._copies else ():
-            self._on_the_way.add((source, office))
-            given = ContentsCheck(self._copies[source], keep=True)
-            ask_when_known(self._world_of, now, office, given, partial(self._delivered, source, office))
+    def _deliver(self, now: Micros, deposit_id: str, offices: Iterable[OfficeId]) -> None:
+        if deposit_id not in self._copies:
+            return
+        for office in offices:
+            self._in_transit.add((deposit_id, office))
+            delivery = ContentsCheck(self._copies[deposit_id], keep=True)
+            ask_when_known(self._get_world, now, office, delivery, partial(self._on_delivered, deposit_id, office))
 
-    def _delivered(self, source: str, office: OfficeId, _now: Micros, _reply: Answer) -> None:
-        self._on_the_way.discard((source, office))
+    def _on_delivered(self, deposit_id: str, office: OfficeId, _now: Micros, _reply: Answer) -> None:
+        self._in_transit.discard((deposit_id, office))

@@ -16,25 +16,26 @@ UNIT = 65_536
 
 @cache
 def normal() -> "array[int]":
-    """Standard normal: mean 0, deviation UNIT; truncated by the table at about 4.3 deviations."""
-    half = [round(UNIT * normal_quantile((UNIT // 2 + i + 0.5) / UNIT)) for i in range(UNIT // 2)]
-    return array("i", [-value for value in reversed(half)] + half)
+    """Build the table of the normal distribution with mean 0 and deviation `UNIT`. It ends at about 4.3 deviations."""
+    upper_half = [round(UNIT * normal_quantile((UNIT // 2 + i + 0.5) / UNIT)) for i in range(UNIT // 2)]
+    return array("i", [-value for value in reversed(upper_half)] + upper_half)
 
 
 @cache
 def uniform() -> "array[int]":
-    """Uniform between -UNIT and UNIT."""
+    """Build the table of the uniform distribution from minus to plus `UNIT`."""
     return array("i", range(1 - UNIT, UNIT, 2))
 
 
 @cache
 def exponential() -> "array[int]":
-    """Exponential with mean UNIT; truncated by the table at about 11.8 means."""
+    """Build the table of the exponential distribution with mean `UNIT`. It ends at about 11.8 means."""
     # From one quantile to the next: ln((m + 1/2) / (m - 1/2)) = 2 artanh(1 / 2m), nearly 1/m + 1/12m³ for a large m.
     steps = [1 / m + 1 / (12 * m * m * m) if m > 1_000 else 2.0 * artanh(0.5 / m) for m in range(UNIT - 1, 0, -1)]
-    return array("i", [round(UNIT * total) for total in accumulate(steps, initial=-ln((UNIT - 0.5) / UNIT))])
+    first_quantile = -ln((UNIT - 0.5) / UNIT)
+    return array("i", [round(UNIT * quantile) for quantile in accumulate(steps, initial=first_quantile)])
 
 
-def exponential_at(number: int) -> int:
-    """`exponential()[number]`, for a load: it draws too few to pay for the table."""
-    return round(UNIT * -ln((UNIT - number - 0.5) / UNIT))
+def exponential_at(index: int) -> int:
+    """Compute one entry of the exponential table. A load draws too few samples to pay for the whole table."""
+    return round(UNIT * -ln((UNIT - index - 0.5) / UNIT))

@@ -1,4 +1,4 @@
-"""Plays the steps, load and faults of a scenario on any world, and keeps the legal calendar."""
+"""Run the steps, load and faults of a scenario on any world (simulated or live), and keep the legal calendar."""
 
 from collections.abc import Callable, Collection
 from typing import Final
@@ -24,15 +24,15 @@ class ScenarioDriver:
         self._world = world
         self._clients = Clients(world, self.calendar, self.restart_if_free)
         self.certificates: Final = self._clients.certificates
-        """What each `certify` step was issued. Read-only."""
+        """The certificate that each `certify` step was issued. Read-only."""
         self._faults = Faults(world, topology)
         self._clients.on_milestone = self._reached
-        self._tell: Callable[[Micros, str, str], None] = lambda *_: None
+        self._milestone_listener: Callable[[Micros, str, str], None] = lambda *_: None
 
     def _reached(self, now: Micros, step: str, milestone: str) -> None:
-        if milestone != "final":  # the faults see a decision themselves
+        if milestone != "final":  # the faults observe `StepDecided` themselves
             self._faults.begin_after(now, step, milestone)
-        self._tell(now, step, milestone)
+        self._milestone_listener(now, step, milestone)
 
     @property
     def listeners(self) -> Listeners:
@@ -56,26 +56,28 @@ class ScenarioDriver:
     def record_end_state(self, now: Micros, offices: Collection[OfficeAtEnd]) -> None:
         """Record the ledger and the registers of every office."""
         scenario = self._world.scenario
-        held = [right for holdings in scenario.whole.holdings for right in holdings.named]
-        named = (
-            getattr(one, "right", None) for one in (*scenario.whole.steps, *(one.check for one in scenario.expect))
-        )
-        held += (right for right in named if right and "/" in right)  # split off another
-        record_end_state(now, self.calendar.legal_date(now), offices, scenario.whole.steps, self._world.record, held)
+        rights = [right for holdings in scenario.whole.holdings for right in holdings.named]
+        checks = (expectation.check for expectation in scenario.expect)
+        for step_or_check in (*scenario.whole.steps, *checks):
+            right = getattr(step_or_check, "right", None)
+            if right and "/" in right:  # a right that was split off another
+                rights.append(right)
+
+        record_end_state(now, self.calendar.legal_date(now), offices, scenario.whole.steps, self._world.record, rights)
 
     # ---- for a ledger among several --------------------------------------------------------------
 
-    def tell_milestones(self, reached: Callable[[Micros, str, str], None]) -> None:
-        """Call `reached` with the id of each step of this ledger and each milestone that it reaches."""
-        self._tell = reached
+    def tell_milestones(self, listener: Callable[[Micros, str, str], None]) -> None:
+        """Call `listener` with the id of each step of this ledger and each milestone that it reaches."""
+        self._milestone_listener = listener
 
     def complete_motions(self, complete: Callable[[Step, Propose], Propose]) -> None:
         """Pass each motion through `complete` when it is proposed."""
         self._clients.complete_motion = complete
 
-    def show_deposits_to(self, other: DriverHost) -> None:
-        """The offices of this other ledger hear of the deposits here, and can be shown their contents."""
-        self._clients.couriers.reach(other)
+    def show_deposits_to(self, other_world: DriverHost) -> None:
+        """Inform the offices of another ledger of this ledger's deposits, so that they can be shown the contents."""
+        self._clients.couriers.reach(other_world)
 
     def reached_elsewhere(self, now: Micros, step: str, milestone: str) -> None:
         """Start the steps and faults that wait for a step of another ledger."""
@@ -86,18 +88,18 @@ class ScenarioDriver:
                 self._faults.begin_after(now, step)
 
     def holds_back(self, step: Step, run: Callable[[Micros], None]) -> bool:
-        """True if a step that crosses a link must wait for existing rights. `run` is then called when they are in."""
+        """Return whether a step between ledgers must wait for existing rights. If so, call `run` after their import."""
         return self._clients.imports.holds_back(step, run)
 
     def answered_abroad(self, now: Micros, step: str, office: OfficeId, reason: str) -> None:
-        """The office of an `extend` step has the answer of an office on another ledger. No reason: it accepted."""
+        """Count the answer of an office on another ledger to an `extend` step. An empty `reason` means it accepted."""
         self._clients.answered_abroad(now, step, office, reason)
 
     def steal_key(self, office: OfficeId, key: bytes | None) -> None:
-        """A thief has got this event key of the office on another ledger. None is its first."""
+        """Give the thief this event key, which was stolen on another ledger. None means the office's first key."""
         self._clients.steal_key(office, key)
 
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request, verb: str, right: str) -> None:
-        """Submit a request that is no step of this ledger. It is resubmitted if it is lost."""
+        """Submit a request that is not a step of this ledger. It is resubmitted if it is lost."""
         self._world.record(now, Requested(reference, False, office, verb, right, now))
         self._clients.submit(now, office, reference, request)

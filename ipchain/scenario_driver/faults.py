@@ -29,13 +29,13 @@ class Targets:
         self._stream = RandomStream(world.scenario.seed, "faults")
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
-        """The offices that the target names at this moment."""
+        """Return the offices that the target names at this moment."""
         if not isinstance(target, TargetRole):
             return target
         offices = self._offices
         match target.role:
             case "leader":
-                return (self._leader(),)
+                return (self._find_leader(),)
             case "minority":
                 consensus = self._world.scenario.consensus
                 members = tuple(office for office in offices if office in consensus.members)
@@ -48,15 +48,24 @@ class Targets:
             case _:
                 assert_never(target.role)
 
-    def _leader(self) -> OfficeId:
-        """The leader of the highest round; without a leader, the first running office that may order."""
-        others = self._world.scenario.governance.constitution.non_validators
-        offices = [office for office in self._offices if office not in others]
-        running = [(status, office) for office in offices if (status := self._world.status(office)) is not None]
-        leading = [(status.round, office) for status, office in running if status.role in LEADING]
-        if leading:
-            return max(leading)[1]
-        return running[0][1] if running else offices[0]
+    def _find_leader(self) -> OfficeId:
+        """Return the leader of the highest round, or else the first running validator, or else the first validator."""
+        non_validators = self._world.scenario.governance.constitution.non_validators
+        validators = [office for office in self._offices if office not in non_validators]
+        running = []
+        leaders = []
+        for office in validators:
+            status = self._world.status(office)
+            if status is None:
+                continue
+            running.append(office)
+            if status.role in LEADING:
+                leaders.append((status.round, office))
+
+        if leaders:
+            _, leader = max(leaders)
+            return leader
+        return running[0] if running else validators[0]
 
 
 class Faults:
@@ -82,7 +91,7 @@ class Faults:
                 self._world.at(fault.from_us, partial(self._begin, fault=fault))
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Faults that wait for a step begin when it is decided."""
+        """Begin the faults that wait for a step when it is decided."""
         if type(event) is StepDecided:
             self.begin_after(now, event.step)
 

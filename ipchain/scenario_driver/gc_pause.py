@@ -30,7 +30,7 @@ class LastCollection(Struct):
     left: int = 0
 
     def is_long_ago(self) -> bool:
-        """True if memory has grown enough. The extra quarter keeps the cost linear when results are kept."""
+        """Return whether memory has grown enough. The extra quarter keeps the cost linear when results are kept."""
         return sys.getallocatedblocks() > self.left + self.left // 4 + NEW_BLOCKS_AT_MOST
 
 
@@ -38,7 +38,7 @@ _last_collection: Final = LastCollection()
 
 
 def collect_if_grown() -> None:
-    """Collect the garbage of earlier runs if there is much."""
+    """Collect the garbage of earlier runs, if memory has grown enough since the last collection."""
     if not _last_collection.left:
         _last_collection.left = sys.getallocatedblocks()  # the first run finds only the program
     elif _last_collection.is_long_ago():
@@ -48,7 +48,7 @@ def collect_if_grown() -> None:
 
 @contextmanager
 def gc_disabled() -> Iterator[None]:
-    """`collect_if_grown`, then pause the collector."""
+    """Collect the garbage of earlier runs if there is much, then pause the collector."""
     collect_if_grown()
     with gc_paused():
         yield
@@ -57,12 +57,12 @@ def gc_disabled() -> Iterator[None]:
 @contextmanager
 def gc_paused() -> Iterator[None]:
     """Disable the collector, and restore its state afterwards. Reading a long trace would make it scan the trace."""
-    was_on = gc.isenabled()
+    was_enabled = gc.isenabled()
     gc.disable()
     try:
         yield
     finally:
-        if was_on:
+        if was_enabled:
             # This moves all objects to the oldest generation without scanning them.
             gc.freeze()
             gc.unfreeze()
@@ -71,7 +71,7 @@ def gc_paused() -> Iterator[None]:
 
 @contextmanager
 def gc_afterwards() -> Iterator[None]:
-    """Pause the collector, then free what was made inside. It scans no older object, such as the program."""
+    """Pause the collector, then free the objects created meanwhile, without scanning any older object."""
     with gc_paused():
         yield
         gc.collect(0)
@@ -80,11 +80,11 @@ def gc_afterwards() -> Iterator[None]:
 @contextmanager
 def gc_reduced() -> Iterator[None]:
     """Exclude existing objects from collection, and collect new ones less often."""
-    before = gc.get_threshold()
+    old_thresholds = gc.get_threshold()
     gc.freeze()
-    gc.set_threshold(YOUNG_THRESHOLD, *before[1:])
+    gc.set_threshold(YOUNG_THRESHOLD, *old_thresholds[1:])
     try:
         yield
     finally:
-        gc.set_threshold(*before)
+        gc.set_threshold(*old_thresholds)
         gc.unfreeze()

@@ -1,7 +1,7 @@
-"""Hands each office's existing rights to that office, and holds back the steps that need them.
+"""Import each office's existing rights (its holdings) into the ledger, and hold back the steps that need them.
 
 An office keeps at most `WINDOW_BYTES` of entries in progress, so that other requests get through meanwhile. When its
-rights are entered, the further offices of their territories enter their parts.
+rights are entered, the other offices in their territories enter their own parts.
 """
 
 from collections import deque
@@ -29,31 +29,36 @@ _ENVELOPE_BYTES: Final = 160
 
 
 class _Queue(Struct):
-    """The entries of one office for one register, each with its reference and size."""
+    """The entries of one office for one register, by reference and with their sizes in bytes."""
 
     office: OfficeId
     waiting: deque[tuple[str, Import, int]]
     in_progress: dict[str, int] = {}
 
 
-class _Register(Struct):
-    """One office's holdings. `queues` are those that are not finished, the office's own first."""
+class _RegisterImport(Struct):
+    """The import of one office's holdings. `queues` are those that are not finished, the office's own first."""
 
     holdings: Holdings
     queues: list[_Queue]
     height: Height = 0
-    """Of the newest block with one of its entries."""
+    """The height of the newest block with one of its entries."""
 
 
 class Imports:
-    """The holdings of one run. The driver calls `plan` and passes on the events named by `listeners`."""
+    """The imports of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
     def __init__(self, world: DriverHost, submit: Submit) -> None:
-        self._world, self._submit = world, submit
-        self._registers = [_Register(one, list(_queues(one))) for one in world.scenario.holdings if one.rights]
+        self._world = world
+        self._submit = submit
+        self._registers = [
+            _RegisterImport(holdings, list(_build_queues(holdings)))
+            for holdings in world.scenario.holdings
+            if holdings.rights
+        ]
         self._heights: dict[OfficeId, Height] = {}
         self._on_ledger: dict[tuple[OfficeId, str], Height] = {}
-        """The entries in progress that some office has executed."""
+        """The height of each entry in progress that some office has executed."""
         self._held_back: list[tuple[Step, Callable[[Micros], None]]] = []
         self._begun: set[OfficeId] = set()
         self._is_scheduled = False
@@ -77,21 +82,22 @@ class Imports:
                 self._world.at(now, partial(self._begin, register))
 
     def holds_back(self, step: Step, run: Callable[[Micros], None]) -> bool:
-        """True if the step's office lacks rights that the step needs. `run` is then called when it has them."""
-        if all(self._has(register, step) for register in self._registers):
+        """Return whether the step's office lacks rights that the step needs. If so, call `run` when it has them."""
+        if all(self._is_ready_for(register, step) for register in self._registers):
             return False
         self._held_back.append((step, run))
         return True
 
-    def _has(self, register: _Register, step: Step) -> bool:
+    def _is_ready_for(self, register: _RegisterImport, step: Step) -> bool:
+        """Return whether the step needs none of this import's rights, or its office has executed the whole import."""
         holdings = register.holdings
-        about = (getattr(step.act, "right", None), getattr(step.act, "priority_of", None))
-        if not holdings.is_at_start and not any(right in holdings.named for right in about):
+        step_rights = (getattr(step.act, "right", None), getattr(step.act, "priority_of", None))
+        if not holdings.is_at_start and not any(right in holdings.named for right in step_rights):
             return True
         office = getattr(step.act, "at_office", holdings.office)
         return not register.queues and self._heights.get(office, 0) >= register.height
 
-    def _begin(self, register: _Register, now: Micros) -> None:
+    def _begin(self, register: _RegisterImport, now: Micros) -> None:
         holdings = register.holdings
         if holdings.office not in self._begun:
             self._begun.add(holdings.office)
@@ -118,57 +124,82 @@ class Imports:
     def _advance(self, now: Micros) -> None:
         self._is_scheduled = False
         for register in self._registers:
-            if register.holdings.office in self._begun and register.queues:
-                self._fill(now, register, register.queues[0])
-                if register.queues[0].office != register.holdings.office or not register.queues[0].in_progress:
-                    for queue in register.queues:
-                        self._fill(now, register, queue)
-                    register.queues = [queue for queue in register.queues if queue.in_progress]
-        held_back, self._held_back = self._held_back, []
+            if register.holdings.office not in self._begun or not register.queues:
+                continue
+            first_queue = register.queues[0]
+            self._fill_window(now, register, first_queue)
+            if first_queue.office == register.holdings.office and first_queue.in_progress:
+                continue  # the other offices wait until the office's own entries are executed
+            for queue in register.queues:
+                self._fill_window(now, register, queue)
+            register.queues = [queue for queue in register.queues if queue.in_progress]
+
+        held_back = self._held_back
+        self._held_back = []
         for step, run in held_back:
             if not self.holds_back(step, run):
                 run(now)
 
-    def _fill(self, now: Micros, register: _Register, queue: _Queue) -> None:
+    def _fill_window(self, now: Micros, register: _RegisterImport, queue: _Queue) -> None:
         """Drop the entries that the office has executed, and submit as many as the window allows."""
         office = queue.office
         # Entries are mostly executed in order, so the oldest one decides whether there is room.
-        while (oldest := next(iter(queue.in_progress), None)) and (height := self._on_ledger.get((office, oldest))):
-            if height > self._heights.get(office, 0):
+        while queue.in_progress:
+            oldest_reference = next(iter(queue.in_progress))
+            height = self._on_ledger.get((office, oldest_reference))
+            if not height or height > self._heights.get(office, 0):
                 break
             register.height = max(register.height, height)
-            del queue.in_progress[oldest]
-        room = WINDOW_BYTES - sum(queue.in_progress.values())
-        while queue.waiting and queue.waiting[0][2] <= room:
-            reference, entry, size = queue.waiting.popleft()
-            queue.in_progress[reference], room = size, room - size
+            del queue.in_progress[oldest_reference]
+
+        free_bytes = WINDOW_BYTES - sum(queue.in_progress.values())
+        while queue.waiting:
+            reference, entry, size = queue.waiting[0]
+            if size > free_bytes:
+                break
+            queue.waiting.popleft()
+            queue.in_progress[reference] = size
+            free_bytes -= size
             self._world.record(now, Requested(reference, False, office, IMPORT, "", now))
             self._submit(now, office, reference, entry)
 
 
-def _queues(holdings: Holdings) -> Iterator[_Queue]:
-    by_office = {holdings.office: list(holdings.rights)}
+def _build_queues(holdings: Holdings) -> Iterator[_Queue]:
+    """Yield the queue of the office that holds the rights, then one for each other office in their territories."""
+    rights_by_office = {holdings.office: list(holdings.rights)}
     for right in holdings.rights:
         for office in right.territory:
-            by_office.setdefault(office, []).append(replace(right, number="", territory=(), licences=()))
-    for office, rights in by_office.items():
-        more = {one.right: one for one in holdings.particulars if office == holdings.office}
-        entries = enumerate(_entries(rights, more, holdings.per_entry or len(rights)), 1)
-        name = f"holdings-{holdings.office}/{office}"
-        yield _Queue(office, deque((f"{name}/{number}", entry, size) for number, (entry, size) in entries))
+            rights_by_office.setdefault(office, []).append(replace(right, number="", territory=(), licences=()))
+
+    own_particulars = {particulars.right: particulars for particulars in holdings.particulars}
+    for office, rights in rights_by_office.items():
+        particulars_by_right = own_particulars if office == holdings.office else {}
+        entries = _pack_entries(rights, particulars_by_right, holdings.per_entry or len(rights))
+        prefix = f"holdings-{holdings.office}/{office}"
+        waiting = deque((f"{prefix}/{number}", entry, size) for number, (entry, size) in enumerate(entries, 1))
+        yield _Queue(office, waiting)
 
 
-def _entries(rights: Sequence[Holding], more: Mapping[RightId, Particulars], most: int) -> Iterator[tuple[Import, int]]:
-    """The rights in entries of at most `most` rights and about `ENTRY_BYTES`, each with its size."""
+def _pack_entries(
+    rights: Sequence[Holding], particulars: Mapping[RightId, Particulars], max_rights: int
+) -> Iterator[tuple[Import, int]]:
+    """Pack the rights into entries of at most `max_rights` rights and about `ENTRY_BYTES`. Yield each with its size."""
 
-    def entry(held: Sequence[Holding]) -> Import:
-        return Import(tuple(held), tuple(more[one.right] for one in held if one.right in more))
+    def build_entry(batch: Sequence[Holding]) -> Import:
+        batch_particulars = tuple(particulars[holding.right] for holding in batch if holding.right in particulars)
+        return Import(tuple(batch), batch_particulars)
 
-    first, total = 0, _ENVELOPE_BYTES
-    for at, one in enumerate(rights):
-        size = size_bytes(one) + (size_bytes(more[one.right]) if one.right in more else 0)
-        if at > first and (at - first == most or total + size > ENTRY_BYTES):
-            yield entry(rights[first:at]), total
-            first, total = at, _ENVELOPE_BYTES
-        total += size
-    yield entry(rights[first:]), total
+    start = 0
+    entry_bytes = _ENVELOPE_BYTES
+    for index, holding in enumerate(rights):
+        holding_bytes = size_bytes(holding)
+        if holding.right in particulars:
+            holding_bytes += size_bytes(particulars[holding.right])
+
+        is_full = index - start == max_rights or entry_bytes + holding_bytes > ENTRY_BYTES
+        if index > start and is_full:
+            yield build_entry(rights[start:index]), entry_bytes
+            start = index
+            entry_bytes = _ENVELOPE_BYTES
+        entry_bytes += holding_bytes
+    yield build_entry(rights[start:]), entry_bytes

@@ -1,4 +1,4 @@
-"""The members and public keys that an office, or a consortium file, can give to a verifier of certificates."""
+"""Export the members and public keys of a consortium, which a third party needs to verify its certificates."""
 
 from typing import Any, Final
 
@@ -24,37 +24,48 @@ _WARNING: Final = "These keys follow from the seed of a simulated run. Anybody c
 
 
 def keys_known_to(office: Office, scenario: Scenario) -> ConsortiumKeys:
-    """The members and keys by this office's copy of the ledger."""
+    """Export the members and keys according to this office's copy of the ledger."""
     history = office.state.keys.history_now()
     if not history.tenures:
         history = simulated_keys(scenario)
     if history.network.startswith(SIMULATED):
-        history = _voting_with_event_keys(history)
+        history = _use_event_keys_for_votes(history)
+
     keys = keys_at_start(history, scenario, office.roster)
-    first, *later = keys.members
-    if first.hub:
-        later = [replace(seats, hub=_hub_of_block(office, seats.from_block)) for seats in later]
+    first_seats, *later_seats = keys.members
+    if first_seats.hub:
+        later_seats = [replace(seats, hub=_find_hub_at(office, seats.from_block)) for seats in later_seats]
+
     council = office.state.council
-    admitted = (poll.motion.content for poll in council.polls if poll.status == "adopted")
-    ever = {*scenario.governance.constitution.members, *(one.office for one in admitted if type(one) is AdmitOffice)}
-    now = council.constitution
+    adopted_motions = (poll.motion.content for poll in council.polls if poll.status == "adopted")
+    admitted_offices = (motion.office for motion in adopted_motions if type(motion) is AdmitOffice)
+    all_time_members = {*scenario.governance.constitution.members, *admitted_offices}
+    constitution = council.constitution
+    former_other_members = all_time_members.intersection(constitution.non_validators, constitution.observers)
+
     return replace(
         keys,
         height=office.height,
-        members=(first, *later),
-        other_members=tuple(sorted(now.other_members)),
-        former_other_members=tuple(sorted(ever.intersection(now.non_validators, now.observers))),
+        members=(first_seats, *later_seats),
+        other_members=tuple(sorted(constitution.other_members)),
+        former_other_members=tuple(sorted(former_other_members)),
         refounded_after=office.refounded_after,
     )
 
 
-def _hub_of_block(office: Office, height: Height) -> OfficeId | None:
-    """A refounding brings another hub."""
-    return office.status.leader if height > office.height else certified_by(office.decisions.decision(height)[1])[0]
+def _find_hub_at(office: Office, height: Height) -> OfficeId | None:
+    """Find the hub that ordered, or will order, the block at this height. A refounding changes the hub."""
+    if height > office.height:
+        return office.status.leader
+    _, proof = office.decisions.decision(height)
+    return certified_by(proof)[0]
 
 
 def keys_at_start(history: KeyHistory, scenario: Scenario, roster: Roster | None = None) -> ConsortiumKeys:
-    """These keys, with the scenario's first members unless a roster is given. Raises UsageError for a plugin."""
+    """Export these keys with the scenario's first members, unless a roster is given.
+
+    Raises UsageError if the consensus protocol is a plugin.
+    """
     settings = scenario.consensus.settings
     if isinstance(settings, PluginSettings):
         raise UsageError(f"'{scenario.name}' has a protocol of its own; only the built-in ones can be verified")
@@ -71,11 +82,11 @@ def keys_at_start(history: KeyHistory, scenario: Scenario, roster: Roster | None
     )
 
 
-def _voting_with_event_keys(history: KeyHistory) -> KeyHistory:
-    """A simulated office has one signer at first, so its first event key also signs its votes."""
+def _use_event_keys_for_votes(history: KeyHistory) -> KeyHistory:
+    """Make each office's first event key its first consensus key too: a simulated office starts with one signer."""
     tenures = dict(history.tenures)
-    for (office, role), (first, *later) in history.tenures.items():
+    for (office, role), (first_tenure, *later_tenures) in history.tenures.items():
         if role is KeyRole.CONSENSUS:
-            key = next(one.key for one in tenures[office, KeyRole.EVENT] if one.from_height == 0)
-            tenures[office, role] = (replace(first, key=key), *later)
+            key = next(tenure.key for tenure in tenures[office, KeyRole.EVENT] if tenure.from_height == 0)
+            tenures[office, role] = (replace(first_tenure, key=key), *later_tenures)
     return KeyHistory(history.network, tenures)

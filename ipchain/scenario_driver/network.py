@@ -26,7 +26,7 @@ WHOLE: Final = 1 << 32
 """Probabilities are integers out of this number."""
 
 _TABLE_AFTER_DRAWS: Final = 60_000
-"""After this many delays of broadcasts it pays to precompute all 65,536 possible delays."""
+"""After this many delays have been drawn for broadcasts, it pays to precompute all 65,536 possible delays."""
 
 _ONE: Final = Fraction(1)
 
@@ -72,7 +72,7 @@ class DirectedLink:
     is_usual: bool = False
 
     def without_faults(self) -> "DirectedLink":
-        """A copy with only the configured properties."""
+        """Return a copy with only the configured properties."""
         return DirectedLink(
             self.sender,
             self.receiver,
@@ -95,13 +95,16 @@ class DirectedLink:
 
     @property
     def is_steady(self) -> bool:
-        """True if it is closed, or loses single messages only, at most one in a hundred, and holds none back."""
+        """Whether the link is closed, or else never disturbs messages beyond single losses of at most 1 %."""
+        if not self.is_open:
+            return True
         is_lossy = self.loss * 100 > WHOLE or (self.loss and self.burst_us)
-        return not self.is_open or not (is_lossy or self.reorder or self.tail_us or self.held_until or self.garble)
+        is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
+        return not (is_lossy or is_faulty)
 
     @property
     def is_special(self) -> bool:
-        """True unless the link has only delay, jitter, loss and duplicates."""
+        """Whether the link has any property besides delay, jitter, loss and duplicates."""
         is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
         return not self.is_open or bool(is_faulty) or self.bandwidth_bps is not None or bool(self.offsets_us)
 
@@ -118,27 +121,29 @@ class Transmission(NamedTuple):
 
 
 def normal_delay(link: Transmission, random: RandomStream) -> Micros:
-    """Normal around the link's delay, with its jitter as the standard deviation."""
-    return _drawn(normal(), link.delay_us, link.jitter_us, random)
+    """Draw a normally distributed delay around the link's delay, with its jitter as the standard deviation."""
+    return _draw_delay(normal(), link.delay_us, link.jitter_us, random)
 
 
 def uniform_delay(link: Transmission, random: RandomStream) -> Micros:
-    """Uniform around the link's delay."""
-    return _drawn(uniform(), link.delay_us, link.jitter_us, random)
+    """Draw a uniformly distributed delay around the link's delay."""
+    return _draw_delay(uniform(), link.delay_us, link.jitter_us, random)
 
 
 def exponential_delay(link: Transmission, random: RandomStream) -> Micros:
-    """The link's delay with an exponential wait."""
-    return _drawn(exponential(), link.delay_us, link.jitter_us, random)
+    """Draw the link's delay plus an exponentially distributed wait."""
+    return _draw_delay(exponential(), link.delay_us, link.jitter_us, random)
 
 
-def _drawn(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: RandomStream) -> Micros:
-    """One delay of a built-in shape. The fast paths of `Network` draw the same."""
-    return max(mean_us // 10, mean_us + (spread_us * table[stream.one16()] >> 16)) if spread_us else mean_us
+def _draw_delay(table: "array[int]", mean_us: Micros, spread_us: Micros, stream: RandomStream) -> Micros:
+    """Draw a delay of at least a tenth of the mean from a table. The fast paths of `Network` draw the same."""
+    if not spread_us:
+        return mean_us
+    return max(mean_us // 10, mean_us + (spread_us * table[stream.one16()] >> 16))
 
 
 def out_of_whole(share: Fraction) -> int:
-    """A share as a number out of 2**32, rounded down."""
+    """Convert a probability into an integer out of 2**32, rounded down."""
     return share.numerator * WHOLE // share.denominator
 
 
@@ -147,6 +152,8 @@ class Network:
 
     __slots__ = (
         "_delay_model",
+        "_delay_tables",
+        "_draws_until_tables",
         "_links",
         "_lossy",
         "_numbers",
@@ -155,10 +162,8 @@ class Network:
         "_rows",
         "_sent_at",
         "_shape",
-        "_single",
         "_stream",
         "_table",
-        "_until_tables",
         "_uplink_bps",
         "changes",
         "is_steady",
@@ -184,26 +189,28 @@ class Network:
         self._shape = shape
         self._table: array[int] = _TABLES["uniform" if delay_model else shape]()
         self._plain: dict[OfficeId, bool] = {}
+        """Whether each sender can take the fast path without loss."""
         self._rows: dict[OfficeId, list[tuple[Micros, Micros]]] = {}
         """For a sender on the fast path: mean delay and spread of each of its links."""
         self._lossy: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
-        """For a sender whose links would be plain without loss: loss, mean delay and spread of each."""
-        self._single: dict[OfficeId, array[int]] = {}
-        self._until_tables = _TABLE_AFTER_DRAWS
+        """For a sender on the fast path with loss: loss, mean delay and spread of each of its links."""
+        self._delay_tables: dict[OfficeId, array[int]] = {}
+        """For a sender whose links are all alike: the delay for each 16-bit random number."""
+        self._draws_until_tables = _TABLE_AFTER_DRAWS
         self.changes = 0
         """Counts the calls of `replace`."""
         self.is_steady = True
-        """False while chance can keep heartbeats from an office for long enough to matter."""
+        """False while random faults can keep heartbeats from an office for long enough to matter."""
         self.replace(links)
 
     @property
     def is_limited(self) -> bool:
-        """True when the size of a message matters."""
-        is_narrow = any(link.bandwidth_bps is not None for link in self._links.values())
-        return is_narrow or self._uplink_bps is not None or self._delay_model is not None
+        """Whether the size of a message affects its arrival."""
+        has_bandwidth_limit = any(link.bandwidth_bps is not None for link in self._links.values())
+        return has_bandwidth_limit or self._uplink_bps is not None or self._delay_model is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
-        """The link from one office to another."""
+        """Return the link from one office to another."""
         return self._links[sender, receiver]
 
     def replace(self, links: Iterable[DirectedLink]) -> None:
@@ -222,90 +229,97 @@ class Network:
 
     def _update_fast_path(self, *, is_direct: bool) -> None:
         """Find the senders that can take the fast path."""
-        self._single.clear()
+        self._delay_tables.clear()
         self._lossy.clear()
-        slow = {link.sender for link in self._links.values() if link.duplicate or not link.is_usual}
+        slow_path_senders = {link.sender for link in self._links.values() if link.duplicate or not link.is_usual}
         for office in self._offices:
             self._plain[office] = False
-            if office in slow:
+            if office in slow_path_senders:
                 continue
-            row = [self._links[office, other] for other in self._offices if other != office]
+            links = [self._links[office, receiver] for receiver in self._offices if receiver != office]
             # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
             if is_direct and all(
-                not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in row
+                not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in links
             ):
                 self._plain[office] = True
-                self._rows[office] = [(link.mean_us, link.spread_us) for link in row]
-            elif row and all(link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in row):
-                self._lossy[office] = [(link.loss, link.mean_us, link.spread_us) for link in row]
-        if self._until_tables <= 0:
-            self._make_tables()
+                self._rows[office] = [(link.mean_us, link.spread_us) for link in links]
+            elif links and all(link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in links):
+                self._lossy[office] = [(link.loss, link.mean_us, link.spread_us) for link in links]
+        if self._draws_until_tables <= 0:
+            self._precompute_delay_tables()
 
-    def _make_tables(self) -> None:
+    def _precompute_delay_tables(self) -> None:
         """Precompute the delay for each random number, for senders whose links are all alike."""
         tables: dict[tuple[Micros, Micros], array[int]] = {}
-        for office, plain in self._plain.items():
-            if not plain or len(set(self._rows[office])) != 1:
+        for office, is_plain in self._plain.items():
+            if not is_plain or len(set(self._rows[office])) != 1:
                 continue
-            kind = base, spread = self._rows[office][0]
-            if kind not in tables:
-                delays = [base + (spread * number >> 16) for number in self._table] if spread else [base]
+            link_shape = self._rows[office][0]
+            if link_shape not in tables:
+                mean, spread = link_shape
+                delays = [mean + (spread * quantile >> 16) for quantile in self._table] if spread else [mean]
                 # Access is random, so a smaller table has fewer cache misses.
                 table = array("i" if max(delays) < 1 << 31 else "q", delays)
-                tables[kind] = table if spread else table * len(self._table)
-            self._single[office] = tables[kind]
+                tables[link_shape] = table if spread else table * len(self._table)
+            self._delay_tables[office] = tables[link_shape]
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:
-        """The arrival time at every other office, in order, or NEVER; None if the sender has no fast path."""
-        numbers, table = self._numbers, self._table
+        """Draw the arrival time, or NEVER, at every other office in order. Return None without a fast path."""
+        numbers = self._numbers
+        table = self._table
         if not self._plain[sender]:
             if sender not in self._lossy:
                 return None
+            # Two 16-bit random numbers make one of 32 bits.
             return [
                 NEVER
                 if next(numbers) << 16 | next(numbers) < loss
                 else now + mean + (spread * table[next(numbers)] >> 16)
                 for loss, mean, spread in self._lossy[sender]
             ]
-        single = self._single.get(sender)
+
+        delay_table = self._delay_tables.get(sender)
         rows = self._rows[sender]
-        if single is not None:
-            return [now + single[number] for number in islice(numbers, len(rows))]
-        if 0 < self._until_tables <= len(rows):
-            self._make_tables()
-        self._until_tables -= len(rows)
+        if delay_table is not None:
+            return [now + delay_table[number] for number in islice(numbers, len(rows))]
+        if 0 < self._draws_until_tables <= len(rows):
+            self._precompute_delay_tables()
+        self._draws_until_tables -= len(rows)
         return [now + mean + (spread * table[next(numbers)] >> 16) for mean, spread in rows]
 
     def copies(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
     ) -> tuple[tuple[OfficeId, ...], list[Micros]]:
-        """The receiver and arrival time of each copy of a message. NEVER means lost."""
+        """Draw the receiver and arrival time of each copy of a message, duplicates included. NEVER means lost."""
         arrivals: list[Micros] = []
-        reached = tuple(receivers)
+        copy_receivers = tuple(receivers)
         for receiver in receivers:
             copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
             if len(copies) > 1:
-                reached = (*reached[: len(arrivals)], receiver, *reached[len(arrivals) :])
+                copy_receivers = (*copy_receivers[: len(arrivals)], receiver, *copy_receivers[len(arrivals) :])
             arrivals += copies
-        return reached, arrivals
+        return copy_receivers, arrivals
 
     def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
-        """The arrival times of one message on one link: (NEVER,) if lost, two if duplicated."""
+        """Draw the arrival times of one message on one link: (NEVER,) if it is lost, two if it is duplicated."""
         numbers = self._numbers
         if link.is_usual:
             if link.loss and next(numbers) << 16 | next(numbers) < link.loss:
                 return (NEVER,)
             mean = link.mean_us
-            drawn = mean + (link.spread_us * self._table[next(numbers)] >> 16) if link.spread_us else mean
-            arrival = now + max(drawn, mean // 10)
-        elif (arrival := self._unusual_arrival(now, link, size_bytes)) == NEVER:
-            return (NEVER,)
+            delay = mean + (link.spread_us * self._table[next(numbers)] >> 16) if link.spread_us else mean
+            arrival = now + max(delay, mean // 10)
+        else:
+            arrival = self._draw_general_arrival(now, link, size_bytes)
+            if arrival == NEVER:
+                return (NEVER,)
+
         if link.duplicate and next(numbers) << 16 | next(numbers) < link.duplicate:
             return (arrival, arrival + 1 + self._stream.below(link.disorder_us + 1))
         return (arrival,)
 
-    def _unusual_arrival(self, now: Micros, link: DirectedLink, size_bytes: int) -> Micros:
-        """The arrival of the first copy, or NEVER."""
+    def _draw_general_arrival(self, now: Micros, link: DirectedLink, size_bytes: int) -> Micros:
+        """Draw the arrival of the first copy on a link with any properties, or return NEVER."""
         if self._uplink_bps is not None:
             # The uplink sends one message at a time, including those that are lost later.
             now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
@@ -313,22 +327,27 @@ class Network:
         stream = self._stream
         if not link.is_open or (link.loss and self._is_lost(now, link)):
             return NEVER
+
         start = now
         if link.bandwidth_bps is not None:
             # The link transmits one message at a time.
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
+
         mean = link.mean_us
         if self._delay_model is not None:
-            delay_us = self._modelled(Transmission(now, link.sender, link.receiver, size_bytes, mean, link.spread_us))
+            delay_us = self._call_delay_model(
+                Transmission(now, link.sender, link.receiver, size_bytes, mean, link.spread_us)
+            )
             if delay_us is None:
                 return NEVER
             arrival = start + delay_us
         elif link.offsets_us:
             arrival = start + max(1, mean + stream.choose(link.offsets_us))
         else:
-            arrival = start + _drawn(self._table, mean, link.spread_us, stream)
+            arrival = start + _draw_delay(self._table, mean, link.spread_us, stream)
+
         if link.tail_us:
-            arrival += self._long_wait(link.tail_us)
+            arrival += self._draw_tail_delay(link.tail_us)
         if now < link.held_until:
             link.held += 1
             arrival = max(arrival, link.held_until)
@@ -336,16 +355,17 @@ class Network:
             arrival += stream.below(link.disorder_us + 1)
         return arrival
 
-    def _modelled(self, message: Transmission) -> Micros | None:
-        """The delay that the plugin gives this message; None if it is lost. Raises PluginError."""
+    def _call_delay_model(self, message: Transmission) -> Micros | None:
+        """Return the delay that the plugin gives this message, or None if it is lost. Raises PluginError."""
         assert self._delay_model is not None
         name, model = self._delay_model
         delay_us = call_plugin(name, model, message, self._stream)
-        if delay_us is not None and not (isinstance(delay_us, Integral) and 0 <= int(delay_us) < 1 << 48):
-            raise make_plugin_error(
-                name, f"a delay is whole microseconds from 0, or None for a loss; not {delay_us!r}", model
-            )
-        return None if delay_us is None else int(delay_us)
+        if delay_us is None:
+            return None
+        if not (isinstance(delay_us, Integral) and 0 <= int(delay_us) < 1 << 48):
+            problem = f"a delay is whole microseconds from 0, or None for a loss; not {delay_us!r}"
+            raise make_plugin_error(name, problem, model)
+        return int(delay_us)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
@@ -363,6 +383,6 @@ class Network:
             link.is_in_burst = self._stream.one32() < link.loss
         return link.is_in_burst
 
-    def _long_wait(self, mean_us: Micros) -> Micros:
-        """A Pareto distribution with exponent 2: half the mean at least, cut off at a hundred times the mean."""
+    def _draw_tail_delay(self, mean_us: Micros) -> Micros:
+        """Draw from a Pareto distribution with exponent 2: at least half the mean, and at most 100 times the mean."""
         return min(100 * mean_us, mean_us * (1 << 15) // isqrt(self._stream.one32() + 1))

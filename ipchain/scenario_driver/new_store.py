@@ -24,7 +24,7 @@ _POLL_US: Final[Micros] = 100 * MILLISECOND
 
 
 class StoreReplacement(Struct):
-    """One such step in progress. `restart` starts an office that is down, unless a fault keeps it down."""
+    """One `new-store` step in progress. `restart` starts an office that is down, unless a fault keeps it down."""
 
     world: DriverHost
     clients: KeyAdministrator
@@ -37,60 +37,70 @@ class StoreReplacement(Struct):
 
     def advance(self, now: Micros) -> None:
         """Finish the step, or check again later."""
-        if not self._replace(now):
+        if not self._try_to_replace(now):
             self.world.at(now + _POLL_US, self.advance)
             return
-        for one in self.world.scenario.offices:
-            self.restart(now, one.code)
+        for office in self.world.scenario.offices:
+            self.restart(now, office.code)
         self.clients.decide(now, self.step, "restarted")
 
-    def _replace(self, now: Micros) -> bool:
+    def _try_to_replace(self, now: Micros) -> bool:
+        """Take the next step towards a new key and an empty store, and return whether both are in place."""
         injector = self.world.fault_injector
         assert injector is not None, "a live run refuses this step"
-        key, submitted = self.keys.consensus_key(self.office), self._submitted
-        voter = self._voter_of_a_quorum()
-        if submitted is not None and submitted.new == key:
-            missing = self.keys.blocks_until_valid(self.office, key)
-            if not missing:
+        current_key = self.keys.consensus_key(self.office)
+        rotation = self._submitted
+        submitter = self._find_submitter()
+
+        if rotation is not None and rotation.new == current_key:
+            missing_blocks = self.keys.blocks_until_valid(self.office, current_key)
+            if not missing_blocks:
                 injector.replace_store(now, self.office)
-            elif missing == 1 and voter is not None and not self._revoked:
+                return True
+            if missing_blocks == 1 and submitter is not None and not self._revoked:
                 # An idle Tendermint makes no further block by itself. Revoking the old key supplies it.
                 self._revoked = True
-                revocation = self.keys.revocation_of(self.office, submitted.old)
-                self.clients.submit(now, voter, f"old-key/{submitted.old.hex()[:16]}", revocation)
-            return not missing
-        if voter is not None:
-            if submitted is None or submitted.old != key:  # another change of this key may have come first
-                change = self._submitted = self._rotation(key)
-                self.clients.submit(now, voter, f"new-key/{change.new.hex()[:16]}", change)
+                revocation = self.keys.revocation_of(self.office, rotation.old)
+                self.clients.submit(now, submitter, f"old-key/{rotation.old.hex()[:16]}", revocation)
             return False
-        height = injector.common_height(self.office)
-        if height is not None:
-            injector.replace_store(now, self.office)
-            begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
-            injector.renew_key(now, Renewal(height, change_of_act(self._rotation(key)), begins_epoch))
-        return height is not None
 
-    def _voter_of_a_quorum(self) -> OfficeId | None:
-        """An office that can enter the change on the ledger, if there is one."""
+        if submitter is not None:
+            if rotation is None or rotation.old != current_key:  # another change of this key may have come first
+                rotation = self._submitted = self._build_rotation(current_key)
+                self.clients.submit(now, submitter, f"new-key/{rotation.new.hex()[:16]}", rotation)
+            return False
+
+        # The ledger cannot change the key, so it changes in the consortium file.
+        height = injector.common_height(self.office)
+        if height is None:
+            return False
+        injector.replace_store(now, self.office)
+        begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
+        injector.renew_key(now, Renewal(height, change_of_act(self._build_rotation(current_key)), begins_epoch))
+        return True
+
+    def _find_submitter(self) -> OfficeId | None:
+        """Find another office that can enter the key change. Return None if the ledger cannot make that change now."""
         scenario = self.world.scenario
-        model, settings = MODELS[scenario.consensus.model], scenario.consensus.settings
-        signers = [
-            one
-            for one in scenario.offices
-            if one.code in scenario.consensus.members
-            and (status := self.world.status(one.code)) is not None
-            and status.role not in {"quarantined", "halted", "observer"}
-        ]
-        members = len(scenario.consensus.members)
-        if isinstance(settings, AuthoritySettings) and len(signers) < in_a_row(members, settings.spacing):
+        consensus = scenario.consensus
+        model = MODELS[consensus.model]
+        active_members = []
+        for office in scenario.offices:
+            status = self.world.status(office.code) if office.code in consensus.members else None
+            if status is not None and status.role not in {"quarantined", "halted", "observer"}:
+                active_members.append(office)
+
+        settings = consensus.settings
+        member_count = len(consensus.members)
+        if isinstance(settings, AuthoritySettings) and len(active_members) < in_a_row(member_count, settings.spacing):
             return None  # a quorum makes no block if too few are left to take turns
-        voters = [one for one in signers if one.code != self.office]
-        is_quorum = sum(map(scenario.consensus.power_of, voters)) >= model.quorum(sum(scenario.powers))
+
+        voters = [office for office in active_members if office.code != self.office]
+        is_quorum = sum(map(consensus.power_of, voters)) >= model.quorum(sum(scenario.powers))
         return voters[0].code if model.turns_keys and is_quorum else None
 
-    def _rotation(self, old: bytes) -> KeyRotation:
+    def _build_rotation(self, old_key: bytes) -> KeyRotation:
         self.world.ring(self.office, KeyRole.CONSENSUS).lose()
-        change = self.keys.rotation(self.office, KeyRole.CONSENSUS, by_recovery=True, replaces=old)
+        change = self.keys.rotation(self.office, KeyRole.CONSENSUS, by_recovery=True, replaces=old_key)
         assert isinstance(change, KeyRotation)
         return change

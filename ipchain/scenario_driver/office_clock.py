@@ -25,41 +25,43 @@ class ClockError(NamedTuple):
     coarse_us: Micros = 0
 
     def at(self, now: Micros) -> Micros:
-        """How far ahead it is; negative for behind."""
+        """Return how far ahead the clock is at this time. A negative value means behind."""
         return self.by_us + self.drift_ppm * (now - self.since) // _MILLION
 
 
 class OfficeClock:
     """The clock of one office until its next restart. `now` is the time of the run and must not decrease."""
 
-    __slots__ = ("_from", "_is_frozen", "_since", "_step_us", "errors")
+    __slots__ = ("_base_reading", "_base_time", "_is_frozen", "_step_us", "errors")
 
     def __init__(self, now: Micros, errors: Sequence[ClockError] = ()) -> None:
         self._set_errors(errors)
         # The point from which the clock slews.
-        self._since = now
-        self._from = self._wanted(now)
+        self._base_time = now
+        self._base_reading = self._compute_target(now)
 
     def set(self, now: Micros, errors: Sequence[ClockError]) -> None:
         """Replace the errors."""
-        shown = self.reads(now)
-        self._from, self._since = max(shown, self._from), now
+        self._base_reading = max(self.reads(now), self._base_reading)
+        self._base_time = now
         self._set_errors(errors)
 
     def reads(self, now: Micros) -> Micros:
-        """The time that the clock shows. It is at least 0 and never decreases."""
+        """Return the time that the clock shows. It is at least 0 and never decreases."""
         if self._is_frozen:
             # Slewing must not count the time spent frozen.
-            self._since, reading = now, self._from
+            self._base_time = now
+            reading = self._base_reading
         else:
-            wanted, reading = self._wanted(now), self._from + (now - self._since) // 2
-            if wanted >= reading:
-                self._from = reading = wanted
-                self._since = now
+            target = self._compute_target(now)
+            reading = self._base_reading + (now - self._base_time) // 2
+            if target >= reading:
+                self._base_reading = reading = target
+                self._base_time = now
         return reading - reading % self._step_us if self._step_us else reading
 
     def is_right_from(self, now: Micros) -> bool:
-        """True if it has no errors and has finished slewing."""
+        """Return whether the clock has no errors and has finished slewing."""
         return not self.errors and self.reads(now) == now
 
     def _set_errors(self, errors: Sequence[ClockError]) -> None:
@@ -67,8 +69,9 @@ class OfficeClock:
         self._is_frozen = any(error.is_frozen for error in errors)
         self._step_us = max((error.coarse_us for error in errors), default=0)
 
-    def _wanted(self, now: Micros) -> Micros:
-        wanted = now
+    def _compute_target(self, now: Micros) -> Micros:
+        """Return the time that the clock would show with its errors if it could go backwards."""
+        target = now
         for error in self.errors:
-            wanted += error.at(now)
-        return max(0, wanted)
+            target += error.at(now)
+        return max(0, target)

@@ -49,28 +49,28 @@ FIRST_FORGED_NUMBER: Final = 1_000_000
 """The first entry number of a thief. It is far from the office's own, because a repeated number would be noticed."""
 
 NO_KEY: Final = "no-key"
-"""Why a thief without a key is refused."""
+"""The reason for refusing the step of a thief who has no key."""
 
 
 def simulated_network(scenario: Scenario) -> str:
-    """The network name that simulated signatures cover. No real network has a slash in its name."""
+    """Return the network name that simulated signatures cover. No real network has a slash in its name."""
     return f"simulated/{scenario.name}/{scenario.ledger}" if scenario.ledger else f"simulated/{scenario.name}"
 
 
 def secret_of(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
-    """A secret key of a simulated office. The first event key is the key of its Ed25519 signer."""
+    """Derive a simulated office's secret key from the seed. The first event key is that of its Ed25519 signer."""
     if role is KeyRole.EVENT and not number:
         return Secret(simulated_seed(scenario.whole.seed, office))
     return Secret(simulated_seed(scenario.whole.seed, OfficeId(f"{office}/{role.value}/{number}")))
 
 
 def public_half(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> bytes:
-    """The public key to `secret_of`."""
+    """Derive a simulated office's public key for this role. `number` counts its keys from 0."""
     return Ed25519Signer(office, "", secret_of(scenario, office, role, number).expose()).public_key
 
 
 def simulated_keys(scenario: Scenario) -> KeyHistory:
-    """The keys with which the offices of a scenario begin."""
+    """Derive the keys with which the offices of a scenario begin."""
     return first_keys(
         simulated_network(scenario),
         {
@@ -84,7 +84,7 @@ class KeyAdministrator(Protocol):
     """The part of `Clients` that key changes need."""
 
     def legal_date(self, now: Micros) -> date:
-        """The calendar date."""
+        """Return the legal date at this moment."""
         ...
 
     def submit(self, now: Micros, office: OfficeId, reference: str, request: Request) -> None:
@@ -111,17 +111,18 @@ class OfficeKeys:
         self._clients = clients
         self._scenario = world.scenario
         self._faults = {fault.id: fault.what for fault in self._scenario.faults if isinstance(fault.what, KeyFault)}
-        self._made: dict[tuple[OfficeId, KeyRole], int] = {}
-        self._current: dict[OfficeId, bytes] = {}
-        """The key that the ledger has for an office, once it is no longer the first."""
-        self._recovery: dict[OfficeId, int] = {}
+        self._key_numbers: dict[tuple[OfficeId, KeyRole], int] = {}
+        """The number of the newest key that each office has generated for each role."""
+        self._event_keys: dict[OfficeId, bytes] = {}
+        """The event key that the ledger has for an office, once it is no longer the first."""
+        self._recovery_key_numbers: dict[OfficeId, int] = {}
         """The number of the recovery key that the ledger has for an office, once it is no longer the first."""
         self._consensus_keys: dict[OfficeId, dict[bytes, Height]] = {}
         """The new consensus keys of each office in order, with the last block before each is valid."""
         self._thieves: dict[OfficeId, tuple[bytes | None, Signer]] = {}
         self._stolen_after: dict[str, Height] = {}
         self._forgeries: dict[str, Forgery] = {}
-        self._numbers = count(FIRST_FORGED_NUMBER)
+        self._forged_numbers = count(FIRST_FORGED_NUMBER)
         self._height: Height = 0
 
     @property
@@ -137,93 +138,104 @@ class OfficeKeys:
         if isinstance(event, BlockCommitted):
             self._height = max(self._height, event.height)
         elif isinstance(event, KeyChanged):
-            if event.role == KeyRole.EVENT.value:
-                self._current[event.owner] = bytes.fromhex(event.new)
-            elif event.role == KeyRole.RECOVERY.value:
-                new = bytes.fromhex(event.new)
-                self._recovery[event.owner] = next(
-                    number
-                    for number in count(1)
-                    if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new
-                )
-            elif event.role == KeyRole.CONSENSUS.value and event.new:
-                self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = event.height
+            self._track_key_change(event)
         elif isinstance(event, AdmissionRefused):
-            self._refused(now, event)
+            self._count_refusal(now, event)
         elif isinstance(event, EntryExecuted):
             if event.office == event.signer and event.entry in self._forgeries:
-                self._end(now, event.entry, event.outcome, event.reason)
+                self._decide_forgery(now, event.entry, event.outcome, event.reason)
         elif isinstance(event, FaultBegan | FaultEnded) and event.fault in self._faults:
-            action = self._begin if isinstance(event, FaultBegan) else self._replace_key
-            self._world.at(now, lambda then: action(then, event.fault, self._faults[event.fault]))
+            handler = self._begin if isinstance(event, FaultBegan) else self._replace_key
+            self._world.at(now, lambda then: handler(then, event.fault, self._faults[event.fault]))
 
-    # ---- what goes wrong, and how it is mended ---------------------------------------------------
+    def _track_key_change(self, event: KeyChanged) -> None:
+        if event.role == KeyRole.EVENT.value:
+            self._event_keys[event.owner] = bytes.fromhex(event.new)
+        elif event.role == KeyRole.RECOVERY.value:
+            new_key = bytes.fromhex(event.new)
+            self._recovery_key_numbers[event.owner] = next(
+                number
+                for number in count(1)
+                if public_half(self._scenario, event.owner, KeyRole.RECOVERY, number) == new_key
+            )
+        elif event.role == KeyRole.CONSENSUS.value and event.new:
+            self._consensus_keys.setdefault(event.owner, {})[bytes.fromhex(event.new)] = event.height
 
-    def _begin(self, now: Micros, fault: str, what: KeyFault) -> None:
-        office = what.office
-        ring = self._world.ring(office, what.role)
-        if what.event == "stolen":
-            if what.role is KeyRole.EVENT:
-                self.steal(office, self._current.get(office))
-            self._stolen_after[fault] = self._height
-        elif what.event == "lost":
+    # ---- key faults and recovery -----------------------------------------------------------------
+
+    def _begin(self, now: Micros, fault_id: str, details: KeyFault) -> None:
+        office = details.office
+        ring = self._world.ring(office, details.role)
+        if details.event == "stolen":
+            if details.role is KeyRole.EVENT:
+                self.steal(office, self._event_keys.get(office))
+            self._stolen_after[fault_id] = self._height
+        elif details.event == "lost":
             ring.lose()
         else:
-            self._enter(now, what, f"{fault}/revoked", self._revocation(office, what.role))
+            self._submit_change(now, details, f"{fault_id}/revoked", self._build_revocation(office, details.role))
 
-    def _replace_key(self, now: Micros, fault: str, what: KeyFault) -> None:
-        """The office gets a new key; one that was stolen is revoked first."""
-        office, role = what.office, what.role
-        if what.event == "stolen":
-            revocation = self._revocation(office, role, self._stolen_after[fault])
-            self._enter(now, what, f"{fault}/revoked", revocation)
-        self._enter(now, what, f"{fault}/new-key", self.rotation(office, role, by_recovery=True))
+    def _replace_key(self, now: Micros, fault_id: str, details: KeyFault) -> None:
+        """Give the office a new key. A stolen key is revoked first."""
+        office = details.office
+        role = details.role
+        if details.event == "stolen":
+            revocation = self._build_revocation(office, role, self._stolen_after[fault_id])
+            self._submit_change(now, details, f"{fault_id}/revoked", revocation)
+        self._submit_change(now, details, f"{fault_id}/new-key", self.rotation(office, role, by_recovery=True))
 
-    def _enter(self, now: Micros, what: KeyFault, reference: str, act: KeyAct) -> None:
-        entered_by = what.office
-        if what.role is KeyRole.CONSENSUS:
-            others = (one.code for one in self._scenario.offices if one.code != what.office)
-            entered_by = next(others, what.office)
+    def _submit_change(self, now: Micros, details: KeyFault, reference: str, act: KeyAct) -> None:
+        entered_by = details.office
+        if details.role is KeyRole.CONSENSUS:
+            other_offices = (office.code for office in self._scenario.offices if office.code != details.office)
+            entered_by = next(other_offices, details.office)
         self._clients.submit(now, entered_by, reference, act)
 
     def consensus_key(self, office: OfficeId) -> bytes:
-        """The office's newest consensus key on the ledger or in the consortium file."""
-        first = public_half(self._scenario, office, KeyRole.CONSENSUS)
-        return next(reversed(self._consensus_keys.get(office, {})), first)
+        """Return the office's newest consensus key on the ledger or in the consortium file."""
+        first_key = public_half(self._scenario, office, KeyRole.CONSENSUS)
+        return next(reversed(self._consensus_keys.get(office, {})), first_key)
 
     def blocks_until_valid(self, office: OfficeId, key: bytes) -> int:
-        """How many more blocks the ledger needs before this new consensus key is valid."""
+        """Count the blocks that the ledger still needs before this new consensus key is valid."""
         return max(0, self._consensus_keys[office][key] - self._height)
 
     def revocation_of(self, office: OfficeId, key: bytes) -> KeyAct:
-        """Revoke this consensus key with the recovery key."""
+        """Build the revocation of this consensus key, signed with the recovery key."""
         change = RevokeKey(office, KeyRole.CONSENSUS, key, None)
-        return act_of_change(SignedChange(change, by_recovery=self._by_recovery(change)))
+        return act_of_change(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
     def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
-        """Make a new key, add it to the office's key ring, and return the signed rotation."""
-        number = self._made.get((office, role), 0)
-        self._made[office, role] = number + 1
-        new = public_half(self._scenario, office, role, number + 1)
-        secret = secret_of(self._scenario, office, role, number + 1)
+        """Generate a new key, add it to the office's key ring, and return the signed rotation.
+
+        The old key signs it, or with `by_recovery` the recovery key. `replaces` defaults to the last key generated.
+        """
+        old_number = self._key_numbers.get((office, role), 0)
+        new_number = old_number + 1
+        self._key_numbers[office, role] = new_number
+        new_key = public_half(self._scenario, office, role, new_number)
+        new_secret = secret_of(self._scenario, office, role, new_number)
         network = simulated_network(self._scenario)
         if role is not KeyRole.RECOVERY:
             # The recovery key is kept offline and signs only key changes.
-            self._world.ring(office, role).put(new, Ed25519Signer(office, network, secret.expose()))
-        change = RotateKey(office, role, replaces or public_half(self._scenario, office, role, number), new)
-        by_new = signature_of(change, network, office, secret)
+            self._world.ring(office, role).put(new_key, Ed25519Signer(office, network, new_secret.expose()))
+
+        old_key = replaces or public_half(self._scenario, office, role, old_number)
+        change = RotateKey(office, role, old_key, new_key)
+        new_signature = signature_of(change, network, office, new_secret)
         if by_recovery:
-            return act_of_change(SignedChange(change, by_new=by_new, by_recovery=self._by_recovery(change)))
-        old = secret_of(self._scenario, office, role, number)
-        return act_of_change(SignedChange(change, signature_of(change, network, office, old), by_new))
+            recovery_signature = self._sign_with_recovery_key(change)
+            return act_of_change(SignedChange(change, by_new=new_signature, by_recovery=recovery_signature))
+        old_secret = secret_of(self._scenario, office, role, old_number)
+        return act_of_change(SignedChange(change, signature_of(change, network, office, old_secret), new_signature))
 
-    def _revocation(self, office: OfficeId, role: KeyRole, contested_after: Height | None = None) -> KeyAct:
-        old = public_half(self._scenario, office, role, self._made.get((office, role), 0))
-        change = RevokeKey(office, role, old, contested_after)
-        return act_of_change(SignedChange(change, by_recovery=self._by_recovery(change)))
+    def _build_revocation(self, office: OfficeId, role: KeyRole, contested_after: Height | None = None) -> KeyAct:
+        old_key = public_half(self._scenario, office, role, self._key_numbers.get((office, role), 0))
+        change = RevokeKey(office, role, old_key, contested_after)
+        return act_of_change(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
-    def _by_recovery(self, change: KeyChange) -> bytes:
-        number = self._recovery.get(change.office, 0)
+    def _sign_with_recovery_key(self, change: KeyChange) -> bytes:
+        number = self._recovery_key_numbers.get(change.office, 0)
         secret = secret_of(self._scenario, change.office, KeyRole.RECOVERY, number)
         return signature_of(change, simulated_network(self._scenario), change.office, secret)
 
@@ -241,22 +253,23 @@ class OfficeKeys:
             return
         key, signer = self._thieves[office]
         kind, payload = encode_request(request)
-        number = next(self._numbers)
+        number = next(self._forged_numbers)
         day = self._clients.legal_date(now).toordinal()
         content = Transaction(office, number, day, step.id, kind, payload)
         entry = sign_under(key, simulated_network(self._scenario), content, signer)
-        up = [one.code for one in self._scenario.offices if self._world.is_up(one.code)]
-        self._forgeries[entry.name] = Forgery(step, len(up))
-        for one in up:
-            self._world.relay_entry(now, one, entry)
 
-    def _refused(self, now: Micros, event: AdmissionRefused) -> None:
+        running_offices = [peer.code for peer in self._scenario.offices if self._world.is_up(peer.code)]
+        self._forgeries[entry.name] = Forgery(step, len(running_offices))
+        for receiver in running_offices:
+            self._world.relay_entry(now, receiver, entry)
+
+    def _count_refusal(self, now: Micros, event: AdmissionRefused) -> None:
         forgery = self._forgeries.get(event.entry)
         if forgery is not None:
             forgery.offices -= 1
             if not forgery.offices:
-                self._end(now, event.entry, "refused", event.reason)
+                self._decide_forgery(now, event.entry, "refused", event.reason)
 
-    def _end(self, now: Micros, entry: str, outcome: str, reason: str) -> None:
+    def _decide_forgery(self, now: Micros, entry: str, outcome: str, reason: str) -> None:
         step = self._forgeries.pop(entry).step
         self._world.at(now, lambda then: self._clients.decide(then, step, outcome, reason))

@@ -1,4 +1,4 @@
-"""Builds the configuration of each office from a scenario, and the wrappers for Byzantine runs."""
+"""Build the configuration of each office from a scenario, and the wrappers for runs with Byzantine offices."""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
@@ -55,20 +55,20 @@ def make_byzantine(
         signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
         random=RandomStream(scenario.seed, f"adversary:{config.me}"),
-        others=tuple(sorted(one.code for one in scenario.offices if one.code != config.me)),
+        others=tuple(sorted(peer.code for peer in scenario.offices if peer.code != config.me)),
         liars=byzantine_offices(scenario),
     )
-    doubles = 0
+    double_count = 0
 
-    def open_double(keeps: Callable[[Record], bool]) -> Office:
-        nonlocal doubles
-        doubles += 1
-        random = RandomStream(scenario.seed, f"adversary:{config.me}:double:{doubles}")
-        return Office(replace(config, random=random, records=tuple(filter(keeps, durable()))))
+    def open_double(keeps_record: Callable[[Record], bool]) -> Office:
+        nonlocal double_count
+        double_count += 1
+        random = RandomStream(scenario.seed, f"adversary:{config.me}:double:{double_count}")
+        return Office(replace(config, random=random, records=tuple(filter(keeps_record, durable()))))
 
-    blanks = config.make_core if isinstance(config.make_core, BlankSignatures) else None
-    liars = [one for one in scenario.plugins if one.kind == "liar"]
-    behaviours = behaviours_of(context, scenario.seed, scenario.consensus.plugin, liars, blanks)
+    blank_signatures = config.make_core if isinstance(config.make_core, BlankSignatures) else None
+    byzantine_plugins = [plugin for plugin in scenario.plugins if plugin.kind == "liar"]
+    behaviours = behaviours_of(context, scenario.seed, scenario.consensus.plugin, byzantine_plugins, blank_signatures)
     return ByzantineOffice(context, open_double, behaviours)
 
 
@@ -76,7 +76,7 @@ Signatures = Literal["ideal", "ed25519"]
 
 
 def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[dict[OfficeId, Signer], Verifier]:
-    """A signer for each office, sorted by code, and one verifier for all."""
+    """Build a signer for each office, sorted by code, and one verifier for all."""
     network = simulated_network(scenario)
     offices = sorted(office.code for office in scenario.offices)
     if signatures == "ed25519":
@@ -84,13 +84,15 @@ def signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tuple[di
         signers = {
             office: Ed25519Signer(office, network, simulated_seed(scenario.whole.seed, office)) for office in offices
         }
-        return dict(signers), Ed25519Verifier(network, {name: hand.public_key for name, hand in signers.items()})
+        public_keys = {office: signer.public_key for office, signer in signers.items()}
+        return dict(signers), Ed25519Verifier(network, public_keys)
+
     ideal = IdealSignatures(network, (scenario.signature_sizes or SignatureSizes()).signature)
     return {office: ideal.signer(office) for office in offices}, ideal
 
 
 def ideal_ciphers(scenario: Scenario, texts: IdealTexts | None = None) -> dict[OfficeId, TextCipher]:
-    """A simulated cipher for the confidential contents of each office, derived from the seed."""
+    """Build a simulated cipher for the confidential contents of each office, derived from the seed."""
     offices = [office.code for office in scenario.offices]
     ideal = IdealCiphers(scenario.seed, offices, texts)
     return {office: ideal.cipher(office) for office in offices}
@@ -99,18 +101,20 @@ def ideal_ciphers(scenario: Scenario, texts: IdealTexts | None = None) -> dict[O
 def office_configs(
     scenario: Scenario, signers: Mapping[OfficeId, Signer], verifier: Verifier, shared: SharedExecution | None
 ) -> dict[OfficeId, OfficeConfig]:
-    """The configuration of each office. `config_at_start` adds the records and the random stream of one start."""
+    """Build the configuration of each office. `config_at_start` adds the records and the random stream of one start."""
     model = MODELS[scenario.consensus.model]
     profiles = {office.code: office.legal for office in scenario.offices}
     roster = first_roster(scenario)
     next_epoch = next_epoch_of(scenario.consensus.settings)
-    make_core, schemas = core_maker(scenario), first_schemas(scenario)
+    make_core = core_maker(scenario)
+    schemas = first_schemas(scenario)
     # Follow the leader timeout, so that a lost relay costs no more than a lost leader.
     retransmit_after_us = scenario.consensus.relay_again_us or min(
         RETRANSMIT_AFTER_US, 2 * model.message_table.leader_timeout_us(scenario.consensus.settings)
     )
-    history = simulated_keys(scenario) if changes_keys(scenario) else None
-    start = _start_under(scenario, scenario.law)
+    key_history = simulated_keys(scenario) if changes_keys(scenario) else None
+    start = _find_start_date(scenario, scenario.law)
+
     return {
         office.code: OfficeConfig(
             me=office.code,
@@ -129,9 +133,9 @@ def office_configs(
             shared=shared,
             next_epoch=next_epoch,
             courts=scenario.courts,
-            keys=history,
-            ring=None if history is None else KeyRing(signers[office.code]),
-            consensus_ring=None if history is None else KeyRing(signers[office.code]),
+            keys=key_history,
+            ring=None if key_history is None else KeyRing(signers[office.code]),
+            consensus_ring=None if key_history is None else KeyRing(signers[office.code]),
             start=start,
             unique_references=clauses.UNIQUE_REFERENCES.is_in(scenario.law),
             read_law=partial(_read_law, scenario),
@@ -143,13 +147,13 @@ def office_configs(
 
 
 def first_roster(scenario: Scenario) -> Roster:
-    """The members and observers before the first block, with their voting weights."""
+    """Build the roster of members and observers before the first block, with their voting weights."""
     everyone = tuple(Member(office.code, weight=scenario.consensus.power_of(office)) for office in scenario.offices)
     return Roster(Membership(everyone).seating(scenario.consensus.members))
 
 
 def core_maker(scenario: Scenario) -> Callable[[CoreContext], Core]:
-    """What builds the core of each office."""
+    """Return the function that builds each office's consensus core."""
     make_core = core_factory(scenario.consensus.settings, scenario.consensus.plugin)
     if is_audited(scenario):
         from ipchain.audit.audited_core import audited  # noqa: PLC0415 - few runs are audited
@@ -165,13 +169,13 @@ def core_maker(scenario: Scenario) -> Callable[[CoreContext], Core]:
 
 def _read_law(scenario: Scenario, law: str) -> AdoptedLaw | None:
     try:
-        profiles = profiles_under(law, (one.code for one in scenario.offices))
-        return AdoptedLaw(profiles, _start_under(scenario, law), clauses.UNIQUE_REFERENCES.is_in(law))
+        profiles = profiles_under(law, (office.code for office in scenario.offices))
+        return AdoptedLaw(profiles, _find_start_date(scenario, law), clauses.UNIQUE_REFERENCES.is_in(law))
     except InvalidLaw:
         return None
 
 
-def _start_under(scenario: Scenario, law: str) -> date | None:
+def _find_start_date(scenario: Scenario, law: str) -> date | None:
     """Return `OfficeConfig.start`. After the first edition, block times bound dates under every model.
 
     `LAST_DAY` applies that bound to deployed offices only, whose ledger time counts from 1970.
@@ -180,5 +184,5 @@ def _start_under(scenario: Scenario, law: str) -> date | None:
 
 
 def config_at_start(config: OfficeConfig, seed: int, start_number: int, records: Sequence[Record]) -> OfficeConfig:
-    """The configuration for one start of an office, with a new random stream and the records on its disk."""
+    """Build the configuration for one start of an office, with a new random stream and the records on its disk."""
     return replace(config, random=RandomStream(seed, f"office:{config.me}:{start_number}"), records=tuple(records))

@@ -12,26 +12,34 @@ from ipchain.scenario.sections.faults import Partition
 from ipchain.scenario_driver.topology import Pair
 
 
-def cut_links(what: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> list[Pair]:
-    """The ordered pairs that are cut. An office in none of the groups keeps all its links."""
-    rest = tuple(office for office in offices if office not in targets)
-    if what.unheard is not None:
-        return [(sender, office) for sender in targets for office in what.deaf or rest if office != sender]
-    if what.is_ring:
-        count = len(offices)
-        order = {office: place for place, office in enumerate(offices)}
-        return [
-            (one, other)
-            for one, other in permutations(offices, 2)
-            if (order[one] - order[other]) % count not in {1, count - 1}
-        ]
-    if what.bridge is not None:
-        return _between((rest[: len(rest) // 2], rest[len(rest) // 2 :]))
-    if what.isolate is not None:
-        return _between((*((office,) for office in targets), rest))
-    return _between(what.groups)
+def cut_links(partition: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> list[Pair]:
+    """List the ordered pairs that the partition cuts. An office in none of the groups keeps all its links."""
+    other_offices = tuple(office for office in offices if office not in targets)
+    if partition.unheard is not None:
+        receivers = partition.deaf or other_offices
+        return [(sender, receiver) for sender in targets for receiver in receivers if receiver != sender]
+    if partition.is_ring:
+        return _list_non_neighbours(offices)
+    if partition.bridge is not None:
+        middle = len(other_offices) // 2
+        return _list_links_between((other_offices[:middle], other_offices[middle:]))
+    if partition.isolate is not None:
+        isolated_groups = [(office,) for office in targets]
+        return _list_links_between((*isolated_groups, other_offices))
+    return _list_links_between(partition.groups)
 
 
-def _between(groups: Iterable[Sequence[OfficeId]]) -> list[Pair]:
+def _list_non_neighbours(ring: Sequence[OfficeId]) -> list[Pair]:
+    index_of = {office: index for index, office in enumerate(ring)}
+    return [
+        (sender, receiver)
+        for sender, receiver in permutations(ring, 2)
+        if (index_of[sender] - index_of[receiver]) % len(ring) not in {1, len(ring) - 1}
+    ]
+
+
+def _list_links_between(groups: Iterable[Sequence[OfficeId]]) -> list[Pair]:
     group_of = {office: number for number, group in enumerate(groups) for office in group}
-    return [(one, other) for one, first in group_of.items() for other, second in group_of.items() if first != second]
+    return [
+        (sender, receiver) for sender in group_of for receiver in group_of if group_of[sender] != group_of[receiver]
+    ]

@@ -40,32 +40,32 @@ def watch_progress(
     """
     interval = max(1, world.scenario.duration_us // REPORTS_PER_RUN)
     budget = world.scenario.budget.events
-    why = ""
+    stop_reason = ""
 
-    def look(now: Micros, *_: object) -> None:
-        nonlocal why
-        if why or progress is None:
+    def call_progress(now: Micros, *_: object) -> None:
+        nonlocal stop_reason
+        if stop_reason or progress is None:
             return
         try:
             progress(now)
-        except StopRun as early:
-            why = early.why
+        except StopRun as stop_request:
+            stop_reason = stop_request.why
         except KeyboardInterrupt:
-            why = "interrupted"
-        if why:
-            world.at(now, lambda _now: stop(why))  # an office may be in the middle of its effects
+            stop_reason = "interrupted"
+        if stop_reason:
+            world.at(now, lambda _now: stop(stop_reason))  # an office may be in the middle of its effects
 
     def report(now: Micros) -> None:
         if budget is not None and events() > budget:
             stop("budget")
             return
-        look(now)
-        if why:
-            stop(why)
+        call_progress(now)
+        if stop_reason:
+            stop(stop_reason)
         else:
             world.at(now + interval, Routine(report, keeps_time=True))
 
     for trace in traces:
-        trace.pulse = look
-        trace.listen({Requested: (look,)})  # a lone server sends no messages
+        trace.pulse = call_progress
+        trace.listen({Requested: (call_progress,)})  # a single server sends no messages
     world.at(0, report)

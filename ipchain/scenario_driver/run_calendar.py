@@ -14,7 +14,7 @@ class RunCalendar:
         self._start = start
 
     def legal_date(self, now: Micros) -> date:
-        """The date at all offices at this moment."""
+        """Return the date at all offices at this moment."""
         return self._start if now < DAY else add_term(self._start, Term(days=now // DAY))
 
     def jump(self, by: Term) -> None:

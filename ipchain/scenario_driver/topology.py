@@ -38,11 +38,14 @@ class Topology(Struct, frozen=True):
     graph: "nx.DiGraph[OfficeId] | None" = None
 
     def links(self) -> list[DirectedLink]:
-        """One link for every ordered pair."""
+        """Build one link for every ordered pair."""
         return list(self.links_of(self.direct, frozenset()).values())
 
     def links_of(self, pairs: Iterable[Pair], severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
-        """New links for these pairs, with the `severed` ones cut. With a graph, for all: any route may change."""
+        """Build new links for these pairs, with the `severed` ones closed.
+
+        With a graph, build the links of all pairs, because any route may change.
+        """
         if self.graph is not None:
             links = route_links(self.graph, severed)
         else:
@@ -56,7 +59,7 @@ class Topology(Struct, frozen=True):
         return links
 
     def make_network(self, seed: int) -> model.Network:
-        """The network for a run with this seed."""
+        """Build the network for a run with this seed."""
         settings = self.settings
         stream = RandomStream(seed, "network")
         if settings.delay_model is None:
@@ -66,7 +69,7 @@ class Topology(Struct, frozen=True):
         )
 
     def groups_left(self, severed: frozenset[Pair]) -> Groups | None:
-        """The groups that are still connected; None in a mesh, where they are the groups of the fault."""
+        """Find the groups that are still connected. Return None in a mesh, where they are the groups of the fault."""
         return None if self.graph is None else groups_left(self.graph, severed)
 
 
@@ -82,10 +85,10 @@ def topology_of(scenario: Scenario) -> Topology:
 
 
 def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]) -> list[DirectedLink]:
-    """One direct link for every ordered pair, with the settings of listed links applied."""
-    special = _by_pair(network.links)
+    """Build one direct link for every ordered pair, with the settings of listed links applied."""
+    listed_links = _index_by_pair(network.links)
     return [
-        _direct(sender, receiver, network, delays_us[sender, receiver], special.get((sender, receiver)))
+        _build_direct_link(sender, receiver, network, delays_us[sender, receiver], listed_links.get((sender, receiver)))
         for sender in offices
         for receiver in offices
         if sender != receiver
@@ -95,28 +98,28 @@ def mesh_links(offices: Sequence[OfficeId], network: Network, delays_us: Mapping
 def link_graph(
     offices: Sequence[OfficeId], network: Network, delays_us: Mapping[Pair, Micros]
 ) -> "nx.DiGraph[OfficeId]":
-    """The offices with only the listed links; each edge carries its `link`, weighted by `delay_us`."""
+    """Build the graph of offices and listed links. Each edge carries its `link`, and is weighted by `delay_us`."""
     import networkx as nx  # noqa: PLC0415 - half a second to load, needed by few scenarios
 
     graph: nx.DiGraph[OfficeId] = nx.DiGraph()
     graph.add_nodes_from(offices)
-    for (sender, receiver), listed in _by_pair(network.links).items():
+    for (sender, receiver), listed in _index_by_pair(network.links).items():
         if (sender, receiver) not in delays_us:
-            continue  # beside a lone server, no other office runs
-        link = _direct(sender, receiver, network, delays_us[sender, receiver], listed)
+            continue  # with a single server, no other office runs
+        link = _build_direct_link(sender, receiver, network, delays_us[sender, receiver], listed)
         graph.add_edge(sender, receiver, link=link, delay_us=link.base_us)
     return graph
 
 
 def route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
-    """For every ordered pair, one link equivalent to its best route that avoids the `severed` links.
+    """Build for every ordered pair one link that is equivalent to its best route without the `severed` links.
 
     A pair without a route gets a closed link.
     """
     import networkx as nx  # noqa: PLC0415 - see above
 
-    standing = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
-    routes = dict(nx.all_pairs_dijkstra_path(standing, weight="delay_us"))
+    intact_graph = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
+    routes = dict(nx.all_pairs_dijkstra_path(intact_graph, weight="delay_us"))
     links: dict[Pair, DirectedLink] = {}
     for sender in graph:
         for receiver in graph:
@@ -127,64 +130,74 @@ def route_links(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> dict
                 links[sender, receiver] = DirectedLink(sender, receiver, 0, 0, is_open=False)
             else:
                 hops = [graph.edges[hop]["link"] for hop in pairwise(path)]
-                links[sender, receiver] = _along(sender, receiver, hops)
+                links[sender, receiver] = _combine_hops(sender, receiver, hops)
     return links
 
 
 def groups_left(graph: "nx.DiGraph[OfficeId]", severed: frozenset[Pair]) -> tuple[tuple[OfficeId, ...], ...]:
-    """The groups of offices that still reach one another both ways, each in order of codes, largest first."""
+    """Find the groups of offices that still reach one another both ways, each sorted by code, the largest first."""
     import networkx as nx  # noqa: PLC0415 - see above
 
-    standing = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
-    groups = (tuple(sorted(group)) for group in nx.strongly_connected_components(standing))
+    intact_graph = nx.subgraph_view(graph, filter_edge=lambda first, second: (first, second) not in severed)
+    groups = (tuple(sorted(group)) for group in nx.strongly_connected_components(intact_graph))
     return tuple(sorted(groups, key=lambda group: (-len(group), group)))
 
 
-def _direct(
+def _build_direct_link(
     sender: OfficeId, receiver: OfficeId, network: Network, delay_us: Micros, listed: Link | None
 ) -> DirectedLink:
-    base = listed.delay_us if listed is not None and listed.delay_us is not None else delay_us
-    jitter = listed.jitter if listed is not None and listed.jitter is not None else network.jitter
-    loss = listed.loss if listed is not None and listed.loss is not None else network.loss_of(sender, receiver)
-    samples = network.samples_of(sender, receiver) if listed is None or listed.jitter is None else None
-    bandwidth = (
-        listed.bandwidth_bps if listed is not None and listed.bandwidth_bps is not None else network.bandwidth_bps
-    )
+    """Build a link from the network's settings, overridden by those of the `listed` link if there is one."""
+    base_us = delay_us
+    jitter = network.jitter
+    loss = network.loss_of(sender, receiver)
+    samples = network.samples_of(sender, receiver)
+    bandwidth_bps = network.bandwidth_bps
+    if listed is not None:
+        if listed.delay_us is not None:
+            base_us = listed.delay_us
+        if listed.jitter is not None:
+            jitter = listed.jitter
+            samples = None
+        if listed.loss is not None:
+            loss = listed.loss
+        if listed.bandwidth_bps is not None:
+            bandwidth_bps = listed.bandwidth_bps
+
     return DirectedLink(
         sender,
         receiver,
-        base_us=base,
-        spread_us=_spread_us(base, jitter),
+        base_us=base_us,
+        spread_us=_compute_spread_us(base_us, jitter),
         loss=out_of_whole(loss),
         duplicate=out_of_whole(network.duplicate),
-        disorder_us=base,
-        bandwidth_bps=bandwidth,
-        offsets_us=tuple(one - samples.median_us for one in samples.delays_us) if samples else (),
+        disorder_us=base_us,
+        bandwidth_bps=bandwidth_bps,
+        offsets_us=tuple(sample_us - samples.median_us for sample_us in samples.delays_us) if samples else (),
     )
 
 
-def _along(sender: OfficeId, receiver: OfficeId, hops: Sequence[DirectedLink]) -> DirectedLink:
-    arrives = Fraction(1)
+def _combine_hops(sender: OfficeId, receiver: OfficeId, hops: Sequence[DirectedLink]) -> DirectedLink:
+    delivery_probability = Fraction(1)
     for hop in hops:
-        arrives *= 1 - Fraction(hop.loss, 1 << 32)
-    widths = [hop.bandwidth_bps for hop in hops if hop.bandwidth_bps is not None]
+        delivery_probability *= 1 - Fraction(hop.loss, 1 << 32)
+    bandwidths = [hop.bandwidth_bps for hop in hops if hop.bandwidth_bps is not None]
     return DirectedLink(
         sender,
         receiver,
         base_us=sum(hop.base_us for hop in hops),
         spread_us=sum(hop.spread_us for hop in hops),
-        loss=out_of_whole(1 - arrives),
+        loss=out_of_whole(1 - delivery_probability),
         duplicate=max(hop.duplicate for hop in hops),
         disorder_us=max(hop.disorder_us for hop in hops),
-        bandwidth_bps=min(widths, default=None),
+        bandwidth_bps=min(bandwidths, default=None),
     )
 
 
-def _spread_us(base_us: Micros, jitter: Jitter) -> Micros:
+def _compute_spread_us(base_us: Micros, jitter: Jitter) -> Micros:
     return jitter.absolute_us or base_us * jitter.share.numerator // jitter.share.denominator
 
 
-def _by_pair(links: Sequence[Link]) -> dict[Pair, Link]:
+def _index_by_pair(links: Sequence[Link]) -> dict[Pair, Link]:
     pairs: dict[Pair, Link] = {}
     for listed in links:
         pairs[listed.first, listed.second] = listed

@@ -1,4 +1,4 @@
-"""Proposes a load of motions, and hands in the ballots of the voters.
+"""Simulate governance under load: propose a series of motions, and submit the ballots of the offices' voters.
 
 Each office and each bloc has a random stream of its own for each motion, and always draws the same numbers from it. So
 all cells of a comparison see the same motions, and an office that votes at one turnout votes at every higher one.
@@ -48,28 +48,38 @@ class VoterContext(Struct, frozen=True):
 
 @replaceable
 class Vote(Struct, frozen=True):
-    """`yes`, `no` or `abstain`, handed in so long after the office has learnt of the motion."""
+    """A choice of `yes`, `no` or `abstain`, submitted `delay_us` after the office has learnt of the motion."""
 
     choice: str
     delay_us: Micros = 0
 
 
 VoterModel = Callable[[VoterContext], Vote | str | None]
-"""Gives a vote, or only its choice, or None to stay away."""
+"""Returns a vote, or only its choice, or None to cast no ballot."""
 
 
 def drawn_vote(motion: VoterContext) -> Vote | None:
-    """Turnout, delay and choice by the office's chances."""
-    chances = (motion.turnout, motion.abstain, motion.cohesion, motion.support)
-    votes, abstains, follows, agrees = [_happens(chance, motion.random) for chance in chances]
-    own = "yes" if agrees else "no"
-    choice = "abstain" if abstains else motion.line if motion.line and follows else own
-    return Vote(choice, motion.delay_us * exponential_at(motion.random.one16()) // UNIT) if votes else None
+    """Draw whether, when and how the office votes from its probabilities. Return None if it casts no ballot."""
+    # All four are always drawn, so that changing one probability leaves the other draws as they are.
+    takes_part = _draw_bool(motion.turnout, motion.random)
+    abstains = _draw_bool(motion.abstain, motion.random)
+    follows_bloc = _draw_bool(motion.cohesion, motion.random)
+    supports = _draw_bool(motion.support, motion.random)
+    if not takes_part:
+        return None
+
+    if abstains:
+        choice = "abstain"
+    elif motion.line and follows_bloc:
+        choice = motion.line
+    else:
+        choice = "yes" if supports else "no"
+    return Vote(choice, motion.delay_us * exponential_at(motion.random.one16()) // UNIT)
 
 
-def _happens(chance: Fraction, stream: RandomStream) -> bool:
-    """One draw, whatever the chance."""
-    return stream.one32() * chance.denominator < chance.numerator << 32
+def _draw_bool(probability: Fraction, stream: RandomStream) -> bool:
+    """Return True with this probability. It always takes exactly one draw, even for 0 or 1."""
+    return stream.one32() * probability.denominator < probability.numerator << 32
 
 
 class Voters:
@@ -81,36 +91,41 @@ class Voters:
         self._submit = submit
         self._blocs = {office: name for name, bloc in voting.blocs.items() for office in bloc.offices}
         plugins = {voter.model: world.scenario.plugin(voter.model) for voter in voting.voters.values()}
-        self._models: dict[str, VoterModel] = {name: one.code() for name, one in plugins.items() if one}
+        self._models: dict[str, VoterModel] = {name: plugin.code() for name, plugin in plugins.items() if plugin}
         self._models[DRAWN] = drawn_vote
-        self._asked: set[tuple[str, OfficeId]] = set()
-        self.listeners: Final[Listeners] = {MotionOpened: (self._opened,)}
+        self._polled: set[tuple[str, OfficeId]] = set()
+        self.listeners: Final[Listeners] = {MotionOpened: (self._on_motion_opened,)}
 
     def plan(self) -> None:
-        """Plan the first motion; each plans the next."""
-        load, stream = self._voting.motions, RandomStream(self._world.scenario.seed, "motions")
+        """Schedule the first motion. Each motion schedules the next."""
+        load = self._voting.motions
+        stream = RandomStream(self._world.scenario.seed, "motions")
         context = LoadContext("motions", load.at_offices[0], "", load.rate, load.from_us, load.until_us, stream)
-        self._plan(1, (due for due in LOAD_MODELS[load.model](context) if isinstance(due, int)))
+        self._schedule_motion(1, (due for due in LOAD_MODELS[load.model](context) if isinstance(due, int)))
 
-    def _plan(self, number: int, arrivals: Iterator[Micros]) -> None:
-        load, due = self._voting.motions, next(arrivals)
+    def _schedule_motion(self, number: int, arrivals: Iterator[Micros]) -> None:
+        load = self._voting.motions
+        due = next(arrivals)
 
         def propose(now: Micros) -> None:
-            name, office = f"{PREFIX}{number}", load.at_offices[(number - 1) % len(load.at_offices)]
+            name = f"{PREFIX}{number}"
+            office = load.at_offices[(number - 1) % len(load.at_offices)]
             self._world.record(now, Requested(name, False, office, "propose", name, due))
             self._submit(now, office, name, Motion(name, Upgrade(f"motion {number}")))
-            self._plan(number + 1, arrivals)
+            self._schedule_motion(number + 1, arrivals)
 
         if due < load.until_us:
             self._world.at(due, propose)
 
-    def _opened(self, now: Micros, event: Event) -> None:
+    def _on_motion_opened(self, now: Micros, event: Event) -> None:
         assert isinstance(event, MotionOpened)
-        asked = (event.motion, event.office)
-        if not event.motion.startswith(PREFIX) or event.office not in dict(event.entitled) or asked in self._asked:
+        if not event.motion.startswith(PREFIX) or event.office not in dict(event.entitled):
             return
-        self._asked.add(asked)
-        vote = self._vote_on(event)
+        if (event.motion, event.office) in self._polled:
+            return
+        self._polled.add((event.motion, event.office))
+
+        vote = self._ask_voter(event)
         if vote is not None and max(now, event.opened_at) + vote.delay_us < event.closes_at:
             due = now + vote.delay_us
             self._world.at(due, partial(self._cast, event.office, Ballot(event.motion, vote.choice), due))
@@ -120,14 +135,20 @@ class Voters:
         self._world.record(now, Requested(reference, False, office, "vote", ballot.motion, due))
         self._submit(now, office, reference, ballot)
 
-    def _vote_on(self, opened: MotionOpened) -> Vote | None:
-        """Ask the office's voter. Raises PluginError."""
-        office, seed = opened.office, self._world.scenario.seed
-        voter, name = self._voting.voters[office], self._blocs.get(office, "")
-        line, cohesion = "", Fraction(0)
-        if bloc := self._voting.blocs.get(name):
-            agrees = _happens(bloc.support, RandomStream(seed, f"bloc:{opened.motion}:{name}"))
-            line, cohesion = "yes" if agrees else "no", bloc.cohesion
+    def _ask_voter(self, opened: MotionOpened) -> Vote | None:
+        """Ask the office's voter model for its vote, or None. Raises PluginError for an invalid answer."""
+        office = opened.office
+        seed = self._world.scenario.seed
+        voter = self._voting.voters[office]
+
+        bloc_name = self._blocs.get(office, "")
+        bloc_choice = ""
+        cohesion = Fraction(0)
+        if bloc := self._voting.blocs.get(bloc_name):
+            bloc_supports = _draw_bool(bloc.support, RandomStream(seed, f"bloc:{opened.motion}:{bloc_name}"))
+            bloc_choice = "yes" if bloc_supports else "no"
+            cohesion = bloc.cohesion
+
         context = VoterContext(
             office=office,
             number=int(opened.motion.removeprefix(PREFIX)),
@@ -137,17 +158,18 @@ class Voters:
             delay_us=voter.delay_us,
             support=voter.support,
             abstain=voter.abstain,
-            bloc=name,
-            line=line,
+            bloc=bloc_name,
+            line=bloc_choice,
             cohesion=cohesion,
             random=RandomStream(seed, f"voter:{opened.motion}:{office}"),
         )
         model = self._models[voter.model]
-        given = call_plugin(voter.model, model, context)
-        vote = Vote(given) if isinstance(given, str) else given
-        if vote is None or (
-            isinstance(vote, Vote) and vote.choice in CHOICES and type(vote.delay_us) is int and vote.delay_us >= 0
-        ):
+        answer = call_plugin(voter.model, model, context)
+
+        vote = Vote(answer) if isinstance(answer, str) else answer
+        if vote is None:
+            return None
+        if isinstance(vote, Vote) and vote.choice in CHOICES and type(vote.delay_us) is int and vote.delay_us >= 0:
             return vote
-        what = f"it gave {given!r:.60}; give 'yes', 'no', 'abstain', None, or a Vote with a delay in whole microseconds"
-        raise make_plugin_error(voter.model, what, model)
+        advice = "give 'yes', 'no', 'abstain', None, or a Vote with a delay in whole microseconds"
+        raise make_plugin_error(voter.model, f"it gave {answer!r:.60}; {advice}", model)

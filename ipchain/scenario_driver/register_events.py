@@ -1,0 +1,170 @@
+"""Build the trace events that show an office's registers: rights, deposits, accounts and legal effects.
+
+Events hold only plain values: a date becomes ISO text, and a missing date an empty string.
+"""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from msgspec.structs import asdict
+
+from ipchain.names import OfficeId, RightId
+from ipchain.rights import clauses
+from ipchain.rights.accounts import Account
+from ipchain.rights.items import Deposited
+from ipchain.rights.recorded_dealings import EffectView
+from ipchain.rights.register import Registers
+from ipchain.rights.settling import LifeView
+from ipchain.rights.view import RightView
+from ipchain.trace import (
+    DepositShown,
+    DutyShown,
+    EffectShown,
+    Event,
+    ItemsShown,
+    LastDayShown,
+    LifeShown,
+    RankShown,
+    RegisterShown,
+)
+
+
+def right_shown(office: OfficeId, view: RightView) -> Iterator[Event]:
+    """Yield the events that show one right according to this office's copy of the ledger."""
+    yield RegisterShown(office, view.right, view.kind.value, view.owners, view.licensees, view.statuses)
+    if view.classes:
+        yield items_shown(office, view)
+
+
+def own_register_shown(
+    office: OfficeId, registers: Registers, rights: Sequence[RightId], today: date
+) -> Iterator[Event]:
+    """Yield the states, ranks, last days and accounts of these rights in the office's own register."""
+    for right_id in rights:
+        life = registers.life(right_id, office, today)
+        if life is not None:
+            yield life_shown(life)
+            if life.ranks_from is not None:
+                yield RankShown(life.office, right_id, _format_date(life.ranks_from), life.route, life.basis, life.lost)
+
+        right = registers.right(right_id) if registers.has(clauses.LAPSE_DAY) else None
+        if right is None:
+            continue
+        if part := right.part(office, max(today, registers.today)):
+            yield LastDayShown(office, right_id, _format_date(right.last_day(part)))
+
+    accounts = (account for right_id in rights for account in registers.accounts(right_id, office, today))
+    unique_accounts = dict.fromkeys(accounts)
+    yield from map(duty_shown, unique_accounts)
+
+
+def deposit_shown(office: OfficeId, deposit: Deposited) -> DepositShown:
+    """Build the event for a deposit in this office's copy of the ledger."""
+    dates = map(_format_date, (deposit.day, deposit.release_on, deposit.published_on, deposit.erased_on))
+    return DepositShown(office, deposit.office, deposit.reference, deposit.right, deposit.holders, *dates)
+
+
+def items_shown(office: OfficeId, view: RightView) -> ItemsShown:
+    """Build the event that lists a right's classes, legal owners, challenges, interests, uses and rival deals."""
+    owners_in_law = tuple((register, owners or ()) for register, owners in view.owners_in_law)
+    challenges = tuple(
+        (
+            challenge.office,
+            challenge.reference,
+            challenge.ground,
+            challenge.by,
+            challenge.goods,
+            _format_date(challenge.asked_on),
+            challenge.result,
+            challenge.lost,
+            _format_date(challenge.counts_from),
+        )
+        for challenge in view.challenges
+    )
+    interests = tuple(
+        (interest.office, interest.reference, interest.sort, interest.holder, rank or 0)
+        for interest, rank in view.interests
+    )
+    uses = tuple((use.office, use.reference, use.goods, _format_date(use.day)) for use in view.uses)
+    rival_deals = tuple(
+        (
+            deal.office,
+            deal.reference,
+            deal.verb,
+            deal.grantee,
+            _format_date(deal.contract_on),
+            deal.is_claim,
+            deal.result,
+            deal.rival,
+        )
+        for deal in view.rival_deals
+    )
+    missing_facts = tuple((fact.office, fact.reference, fact.path) for fact in view.missing_facts)
+
+    return ItemsShown(
+        office=office,
+        right=view.right,
+        classes=view.classes,
+        owners_in_law=owners_in_law,
+        challenges=challenges,
+        interests=interests,
+        uses=uses,
+        rival_deals=rival_deals,
+        missing_facts=missing_facts,
+    )
+
+
+def duty_shown(account: Account) -> DutyShown:
+    """Build the event for the account of one duty."""
+    fields = asdict(account)
+    for name in ("due_on", "plain_until", "last_day", "ended_on", "right_ended_on"):
+        fields[name] = _format_date(fields[name])
+    return DutyShown(**fields)
+
+
+def effect_shown(dealing: EffectView) -> EffectShown:
+    """Build the event for the legal effect of one dealing at one office."""
+    effect = dealing.effect
+    return EffectShown(
+        office=dealing.office,
+        right=dealing.right,
+        act=dealing.reference,
+        verb=dealing.verb,
+        recorded_at=dealing.recorded_at,
+        route=dealing.route.value,
+        effect=effect.effect.value if effect.effect is not None else "",
+        has_effect=effect.has_effect,
+        contract_on=dealing.contract_on.isoformat(),
+        entered_on=_format_date(dealing.entered_on),
+        since=_format_date(effect.since),
+        reason=effect.reason,
+        facts=effect.facts,
+        grounds=tuple(
+            (ground.leaf, ground.value, ground.source, ground.as_of.isoformat(), ground.confidence.value, ground.note)
+            for ground in effect.grounds
+        ),
+        conflicts=dealing.conflicts,
+    )
+
+
+def life_shown(life: LifeView) -> LifeShown:
+    """Build the event for the life cycle of a right in one office's register."""
+    return LifeShown(
+        office=life.office,
+        right=life.right,
+        kind=life.kind.value,
+        mode=life.mode.value,
+        window=life.window,
+        source=life.source,
+        confidence=life.confidence.value,
+        filed_on=life.filed_on.isoformat(),
+        opposable_until=_format_date(life.opposable_until),
+        stays=tuple((state.value, since.isoformat()) for state, since in life.stays),
+        protected_on=_format_date(life.protected_on),
+        settled_on=_format_date(life.settled_on),
+        opposed_while=life.opposed_while,
+    )
+
+
+def _format_date(day: date | None) -> str:
+    return "" if day is None else day.isoformat()
