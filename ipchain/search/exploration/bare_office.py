@@ -1,9 +1,8 @@
-"""An office reduced to consensus: the real core with mempool, ledger and disk, without network and register.
+"""An office reduced to consensus, for model checking: the real core with mempool, ledger and disk, but no register.
 
-It takes one input and returns the messages to send. Records are durable at once: a crash between two effects equals an
-earlier or later crash, and `tests/simulation/test_world.py` checks the order of effects.
-
-Not here: the choice of inputs (`search`).
+It takes one input at a time and collects the messages to send. Records are durable at once: a crash between two effects
+equals an earlier or later crash, and `tests/simulation/test_world.py` checks the order of effects. The module `search`
+chooses the inputs.
 """
 
 from collections.abc import Callable, Sequence
@@ -46,13 +45,13 @@ class LowestDraw(RandomStream):
         super().__init__(0, "even")
 
     def below(self, limit: int) -> int:
-        """Zero."""
+        """Return 0."""
         return 0
 
 
 @dataclass(slots=True)
 class Decisions:
-    """The office's ledger: batches with their proofs. It survives crashes."""
+    """The office's ledger. `made` holds the decided batches with their proofs. It survives crashes."""
 
     made: list[tuple[Batch, Proof | None]] = field(default_factory=list)
 
@@ -62,13 +61,13 @@ class Decisions:
         return len(self.made)
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """The decision at this height; 1 <= height <= self.height."""
+        """Return the decision at this height, which must be from 1 to `self.height`."""
         return self.made[height - 1]
 
 
 @dataclass(frozen=True, slots=True)
 class Consortium:
-    """What all offices of one exploration have in common."""
+    """What all offices of one exploration have in common. `seat_in` builds an office's consensus core."""
 
     offices: tuple[OfficeId, ...]
     seat_in: Callable[[CoreContext], Core]
@@ -76,7 +75,7 @@ class Consortium:
 
 
 class BareOffice:
-    """One office. `said` holds the messages that the last input caused, `seen` its events."""
+    """One office. `said` holds the messages that the last input caused, with their receivers, and `seen` its events."""
 
     def __init__(self, consortium: Consortium, me: OfficeId) -> None:
         self._consortium = consortium
@@ -94,8 +93,8 @@ class BareOffice:
         self.said: list[tuple[OfficeId, Message]] = []
         self.seen: list[Event] = []
         self._core: Core | None = None
-        self._pending = Mempool(me, consortium.signatures)
-        self._filed: list[SignedTransaction] = []
+        self._mempool = Mempool(me, consortium.signatures)
+        self._submitted_entries: list[SignedTransaction] = []
 
     @property
     def is_up(self) -> bool:
@@ -103,34 +102,34 @@ class BareOffice:
         return self._core is not None
 
     def digest(self) -> bytes:
-        """A digest that is equal for offices with the same future behaviour and the same ghost variables."""
+        """Compute a digest that is equal for offices with the same future behaviour and the same ghost variables."""
         timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
         # These are immutable and hold no time, so the digest need not traverse them.
-        past = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
-        return state_digest(self.now, self._core, self._pending, timers, past, len(self._filed))
+        history = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
+        return state_digest(self.now, self._core, self._mempool, timers, history, len(self._submitted_entries))
 
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self) -> None:
         """Start from the disk. Clients submit their entries again."""
-        self._pending = Mempool(self._me, self._consortium.signatures)
+        self._mempool = Mempool(self._me, self._consortium.signatures)
         for batch, _ in self.ledger.made:
-            self._pending.settle(batch)
-        for entry in self._filed:
-            self._pending.admit(self.now, entry)
+            self._mempool.settle(batch)
+        for entry in self._submitted_entries:
+            self._mempool.admit(self.now, entry)
         members = Membership(tuple(Member(office) for office in self._consortium.offices))
-        seat = CoreContext(
+        context = CoreContext(
             me=self._me,
             roster=Roster(members),
-            pending=self._pending,
+            pending=self._mempool,
             history=self.ledger,
             signer=self._consortium.signatures.signer(self._me),
             verifier=self._consortium.signatures,
             dice=LowestDraw(),
             recovered=tuple(self.records),
         )
-        self._core = self._consortium.seat_in(seat)
-        self._carry_out(self._core.start(self.now))
+        self._core = self._consortium.seat_in(context)
+        self._apply_effects(self._core.start(self.now))
 
     def crash(self) -> None:
         """Lose everything but the disk."""
@@ -139,21 +138,21 @@ class BareOffice:
 
     def file(self, entry: SignedTransaction) -> None:
         """Add an entry to the mempool."""
-        self._filed.append(entry)
+        self._submitted_entries.append(entry)
         if self._core is not None:
-            self._pending.admit(self.now, entry)
-            self._carry_out(self._core.request(self.now))
+            self._mempool.admit(self.now, entry)
+            self._apply_effects(self._core.request(self.now))
 
-    def read(self, final: Height) -> None:
-        """Begin a linearizable read while so many blocks are final at some office."""
+    def read(self, final_height: Height) -> None:
+        """Begin a linearizable read while `final_height` blocks are final at some office."""
         assert self._core is not None
-        self.owed.append(final)
-        self._carry_out(cast("Confirms", self._core).confirm(self.now, str(len(self.owed) - 1)))
+        self.owed.append(final_height)
+        self._apply_effects(cast("Confirms", self._core).confirm(self.now, str(len(self.owed) - 1)))
 
     def receive(self, sender: OfficeId, message: Message) -> None:
         """Deliver a message; an office that is down drops it."""
         if self._core is not None:
-            self._carry_out(self._core.receive(self.now, sender, message))
+            self._apply_effects(self._core.receive(self.now, sender, message))
 
     def fire_timer(self) -> None:
         """Advance the clock to the next timer, and fire it."""
@@ -161,11 +160,11 @@ class BareOffice:
         del self.timers[name]
         self.now = max(self.now, due)
         assert self._core is not None
-        self._carry_out(self._core.timeout(self.now, name))
+        self._apply_effects(self._core.timeout(self.now, name))
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def _carry_out(self, effects: Sequence[Effect]) -> None:
+    def _apply_effects(self, effects: Sequence[Effect]) -> None:
         for effect in effects:
             match effect:
                 case Persist(record):
@@ -173,26 +172,26 @@ class BareOffice:
                 case Commit(height, batch, proof):
                     invariant(height == self.ledger.height + 1, "exploration.in-order", height=height)
                     self.ledger.made.append((batch, proof))
-                    self._pending.settle(batch)
-                case Send(to, message):
-                    self.said.append((to, message))
+                    self._mempool.settle(batch)
+                case Send(receiver, message):
+                    self.said.append((receiver, message))
                 case Broadcast(message):
-                    self.said += [(to, message) for to in self._consortium.offices if to != self._me]
+                    self.said += [(receiver, message) for receiver in self._consortium.offices if receiver != self._me]
                 case SetTimer(timer, after_us):
                     self.timers[timer] = self.now + after_us
                 case CancelTimer(timer):
                     self.timers.pop(timer, None)
                 case Observe(event):
-                    self._see(event)
+                    self._observe(event)
 
-    def _see(self, event: Event) -> None:
+    def _observe(self, event: Event) -> None:
         self.seen.append(event)
         if type(event) is VoteCast:
-            question = (event.phase, event.round, event.sequence)
-            said = self.votes.setdefault(question, event.choice)
-            invariant(said == event.choice, "votes-once", question=question, said=said, now=event.choice)
+            ballot = (event.phase, event.round, event.sequence)
+            first_choice = self.votes.setdefault(ballot, event.choice)
+            invariant(first_choice == event.choice, "votes-once", question=ballot, said=first_choice, now=event.choice)
         elif type(event) is LeaderChosen:
             self.led.add(event.round)
         elif type(event) is CopyConfirmed:
-            final = self.owed[int(event.reference)]
-            invariant(event.height >= final, "old-answer", answered_from=event.height, final_before=final)
+            final_height = self.owed[int(event.reference)]
+            invariant(event.height >= final_height, "old-answer", answered_from=event.height, final_before=final_height)

@@ -1,4 +1,7 @@
-"""A story (a sequence of steps) as a message diagram. Its offices report to a recording, as those of a run do."""
+"""Draw a story (a sequence of steps that the model checker found) as a message sequence diagram.
+
+The steps are replayed into a `Recording`, like the one that the offices of a run report to.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
@@ -18,46 +21,57 @@ from ipchain.trace import LeaderChosen, OfficeStarted, OfficeStopped, VoteCast
 def story_diagram(
     next_steps: NextSteps, offices: Sequence[OfficeId], story: Iterable[Step], broken: str = ""
 ) -> Diagram:
-    """The diagram of all its steps. `broken` is the violation in its last step, if there is one."""
-    transitions, recording, world = next_steps.transitions, Recording(), next_steps.first
-    sent: dict[int, Message] = {}
-    started: set[OfficeId] = set()
+    """Build the diagram of all steps of a story. `broken` is the violation in its last step, if there is one."""
+    transitions = next_steps.transitions
+    recording = Recording()
+    sent_messages: dict[int, Message] = {}
+    started_offices: set[OfficeId] = set()
+
+    state = next_steps.first
     for now, step in enumerate(story):
-        after, transition = next_steps.after(world, step)
+        next_state, transition = next_steps.after(state, step)
         if step.letter >= 0 and step.given != SPLIT:
-            sender, me = offices[transitions.messages[step.letter].sender], offices[step.office]
-            if step.given == LOST or not transitions.office_states[world.office_states[step.office]].is_up:
-                recording.loses(sender, me, sent[step.letter])
+            sender = offices[transitions.messages[step.letter].sender]
+            receiver = offices[step.office]
+            if step.given == LOST or not transitions.office_states[state.office_states[step.office]].is_up:
+                recording.loses(sender, receiver, sent_messages[step.letter])
             else:
-                recording.reads(now, sender, me, sent[step.letter])
+                recording.reads(now, sender, receiver, sent_messages[step.letter])
         else:
             _record_input(recording, offices, now, step)
+
         if transition is not None:
-            me, before = offices[step.office], world.office_states[step.office]
-            had = len(transitions.office_states[before].ledger)
-            if step.given == START and me in started:
-                recording.observe(now, OfficeStarted(me, had, "", again=True))
-            started.add(me)
-            for event in transitions.events(before, step.given):
+            office = offices[step.office]
+            old_state_number = state.office_states[step.office]
+            old_height = len(transitions.office_states[old_state_number].ledger)
+            if step.given == START and office in started_offices:
+                recording.observe(now, OfficeStarted(office, old_height, "", again=True))
+            started_offices.add(office)
+
+            for event in transitions.events(old_state_number, step.given):
                 if type(event) is LeaderChosen or (type(event) is VoteCast and transition.broken):
                     recording.observe(now, event)
                 elif type(event) is VoteCast:
-                    recording.changes(me)
+                    recording.changes(office)
+
             ledger = transitions.office_states[transition.office_state].ledger
-            for height, batch in enumerate(ledger[had:], had + 1):
-                recording.observe(
-                    now, diagram_sentence("commits", office=me, height=height, batch=Writer(()).digest(batch)), me
-                )
+            for height, batch in enumerate(ledger[old_height:], old_height + 1):
+                sentence = diagram_sentence("commits", office=office, height=height, batch=Writer(()).digest(batch))
+                recording.observe(now, sentence, office)
             if broken and transition.broken:
-                recording.observe(now, diagram_sentence("halts", office=me, why=transition.broken), me)
-            # A message that is under way already is not sent twice.
-            new = [letter for letter in transition.messages if letter not in world.messages or letter == step.letter]
-            for message, alike in groupby(new, key=lambda letter: transitions.messages[letter].message):
-                letters = dict.fromkeys(alike, message)
-                sent |= letters
-                receivers = [offices[transitions.messages[letter].receiver] for letter in letters]
-                recording.sends(now, me, message, receivers, [now] * len(letters))
-        world = after
+                recording.observe(now, diagram_sentence("halts", office=office, why=transition.broken), office)
+
+            # A message that is already in flight is not sent twice.
+            new_ids = [
+                number for number in transition.messages if number not in state.messages or number == step.letter
+            ]
+            for message, message_ids in groupby(new_ids, key=lambda number: transitions.messages[number].message):
+                copies = dict.fromkeys(message_ids, message)
+                sent_messages |= copies
+                receivers = [offices[transitions.messages[number].receiver] for number in copies]
+                recording.sends(now, office, message, receivers, [now] * len(copies))
+        state = next_state
+
     if not recording.entries:
         recording.observe(0, diagram_sentence("all-start"))
     return diagram_of(
@@ -71,31 +85,31 @@ def story_diagram(
 
 
 def diagram(next_steps: NextSteps, offices: Sequence[OfficeId], story: Iterable[Step]) -> Iterator[str]:
-    """The lanes and rows of the diagram, as lines."""
+    """Format the lanes and rows of a story's diagram as lines of text."""
     return (line for line, _ in story_diagram(next_steps, offices, story).table())
 
 
 def in_brief(message: Message) -> str:
-    """The type of a message with its fields, as a diagram writes it."""
+    """Format the type of a message with its fields, as a diagram shows it."""
     return Writer(()).message(body_of(message))
 
 
 def _record_input(recording: Recording, offices: Sequence[OfficeId], now: int, step: Step) -> None:
-    """A step without a message."""
+    """Record a step that neither delivers nor loses a message."""
     if step.given == SPLIT:
-        group = tuple(office for place, office in enumerate(offices) if step.letter >> place & 1)
+        group = tuple(office for index, office in enumerate(offices) if step.letter >> index & 1)
         recording.observe(now, diagram_sentence("cut-off", offices=group))
         return
     if step.given == MENDED:
         recording.observe(now, diagram_sentence("mended"))
         return
-    me = offices[step.office]
-    recording.begins(now, me)
+    office = offices[step.office]
+    recording.begins(now, office)
     if step.given == CRASH:
-        recording.observe(now, OfficeStopped(me, 0))
+        recording.observe(now, OfficeStopped(office, 0))
     elif step.given == RING:
-        recording.observe(now, diagram_sentence("timer", office=me), me)
+        recording.observe(now, diagram_sentence("timer", office=office), office)
     elif step.given <= READ:
-        recording.observe(now, diagram_sentence("asked", office=me, blocks=READ - step.given), me)
+        recording.observe(now, diagram_sentence("asked", office=office, blocks=READ - step.given), office)
     elif step.given <= FILE:
-        recording.observe(now, diagram_sentence("filed", office=me, number=FILE - step.given + 1), me)
+        recording.observe(now, diagram_sentence("filed", office=office, number=FILE - step.given + 1), office)

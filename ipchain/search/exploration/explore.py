@@ -1,8 +1,8 @@
-"""Explore one protocol: a few offices, two entries, and every order of events with few surprises.
+"""Model-check one consensus protocol: a few offices, two entries, and every order of events with few surprises.
 
-The protocol has its default settings, except that blocks do not wait for further entries: that saves timer steps.
-
-Not here: random faults in long runs of whole offices (`ipchain.experiment`).
+A surprise is a deviation from the default order of events (see `global_state`). The protocol has its default settings,
+except that blocks do not wait for further entries, which saves timer steps. For random faults in long runs of whole
+offices, see `ipchain.search.fuzz`.
 """
 
 from collections.abc import Callable
@@ -39,7 +39,7 @@ class Exploration:
     search: Search
 
     def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool] = lambda _progress: True) -> Found:
-        """Visit all global states within this number of surprises, at most `worlds` of them."""
+        """Visit all global states within this number of surprises, but no more than `worlds` states."""
         return self.search.run(surprises, worlds, watch)
 
     @property
@@ -51,34 +51,37 @@ class Exploration:
 def exploration(
     model: str, offices: int | None = None, allowed: Allowed | None = None, plugin: Plugin | None = None
 ) -> Exploration:
-    """Offices AA, AB, ... under a model or its `plugin`; by default as few as it works with, but three at least.
+    """Set up the offices AA, AB, ... under a model or its `plugin`. The default is the model's minimum, or at least 3.
 
-    Raises UsageError for fewer offices than the model works with, for more than MOST_OFFICES, for reads
-    that the model does not offer, and for a protocol in another process.
+    Raises UsageError for too few or too many offices, for reads that the model does not offer, and for a protocol that
+    runs in another process.
     """
     if plugin and plugin.description.programs:
         cause = f"{model} keeps its state in another process, where 'explore' cannot see it"
         raise UsageError(f"{cause}; search it with 'ipchain fuzz'")
+
     family = (plugin.description.variant_of or plugin.name) if plugin else model
-    described = MODELS[family]
-    if offices is not None and not described.smallest <= offices <= MOST_OFFICES:
-        raise UsageError(f"{model} is explored with {described.smallest} to {MOST_OFFICES} offices, not {offices}")
-    if allowed is not None and allowed.reads and not described.confirms:
-        able = ", ".join(name for name, other in MODELS.items() if other.confirms)
-        raise UsageError(f"{model} has no linearizable reads; these models have them: {able}")
-    count = max(3, described.smallest) if offices is None else offices
-    codes = tuple(OfficeId(f"A{chr(ord('A') + number)}") for number in range(count))
+    description = MODELS[family]
+    if offices is not None and not description.smallest <= offices <= MOST_OFFICES:
+        raise UsageError(f"{model} is explored with {description.smallest} to {MOST_OFFICES} offices, not {offices}")
+    if allowed is not None and allowed.reads and not description.confirms:
+        models_with_reads = ", ".join(name for name, candidate in MODELS.items() if candidate.confirms)
+        raise UsageError(f"{model} has no linearizable reads; these models have them: {models_with_reads}")
+
+    office_count = max(3, description.smallest) if offices is None else offices
+    codes = tuple(OfficeId(f"A{chr(ord('A') + number)}") for number in range(office_count))
     signatures = IdealSignatures("exploration")
     # A protocol that is not built in may tick once in each block interval.
-    settings = described.settings(block_interval_us=0) if family in MODELS else described.settings()
+    settings = description.settings(block_interval_us=0) if family in MODELS else description.settings()
     consortium = Consortium(codes, core_factory(settings, plugin), signatures)
-    scope = allowed or Allowed()
-    entries = tuple(_entry(codes[0], number, signatures) for number in range(1, scope.entries + 1))
-    next_steps = NextSteps(Transitions(consortium, entries), count, scope)
+
+    limits = allowed or Allowed()
+    entries = tuple(_build_entry(codes[0], number, signatures) for number in range(1, limits.entries + 1))
+    next_steps = NextSteps(Transitions(consortium, entries), office_count, limits)
     rules = RULES if family in _ONE_LEADER_AT_A_TIME else (one_ledger,)
     return Exploration(model, codes, next_steps, Search(next_steps, rules))
 
 
-def _entry(office: OfficeId, number: int, signatures: IdealSignatures) -> SignedTransaction:
+def _build_entry(office: OfficeId, number: int, signatures: IdealSignatures) -> SignedTransaction:
     content = Transaction(office, number, 1, f"entry-{number}", "note", b"")
     return sign(content, signatures.signer(office))

@@ -1,9 +1,10 @@
-"""A global state: the state of every office and the messages in flight, with the steps that can follow.
+"""The model checker's global state: the state of every office and the messages in flight, and the steps that follow.
 
 Each state has one default step, the first possible of these: deliver the oldest message, restart an office, submit the
-next entry, fire the earliest timer, heal the partition. Any other step is a deviation, called a *surprise*.
+next entry, fire the earliest timer, heal the partition. Any other step is a deviation, called a *surprise*. A sequence
+of steps is called a *story*.
 
-Not here: the effect of an input on an office (`transitions`), and the order of the search (`search`).
+`transitions` computes the effect of an input on one office, and `search` decides the order of the search.
 """
 
 from collections.abc import Iterator
@@ -16,7 +17,7 @@ LOST: Final = -1000
 """A message is lost."""
 
 SPLIT: Final = -2000
-"""A partition begins; messages in flight wait. The step's message number has a bit for each office on one side."""
+"""A partition begins, and messages across it wait. `Step.letter` has a bit for each office on one side."""
 
 MENDED: Final = -2001
 """The partition heals."""
@@ -24,7 +25,7 @@ MENDED: Final = -2001
 
 @dataclass(frozen=True, slots=True)
 class Allowed:
-    """The limits of one story. Heartbeats never end, so a story ends after `rings` timeouts."""
+    """The limits of one story. `splits` counts partitions, and `rings` timeouts: heartbeats would never end."""
 
     crashes: int = 1
     losses: int = 1
@@ -52,7 +53,11 @@ class GlobalState(NamedTuple):
 
 
 class Step(NamedTuple):
-    """One input at one office, or a network event (office -1, except for a lost message)."""
+    """One input at one office, or a network event (office -1, except for a lost message).
+
+    `given` is an input code of `transitions`, or one of the network events above. `letter` is the number of the
+    message that is delivered or lost, or -1.
+    """
 
     office: int
     given: int
@@ -64,8 +69,8 @@ class NextSteps:
 
     def __init__(self, transitions: Transitions, offices: int, allowed: Allowed) -> None:
         self.transitions = transitions
-        self._offices = offices
-        self._filings = allowed.entries * offices
+        self._office_count = offices
+        self._max_submissions = allowed.entries * offices
         self._first = GlobalState(
             office_states=tuple(transitions.initial_state(office) for office in range(offices)),
             messages=(),
@@ -83,97 +88,113 @@ class NextSteps:
         """The initial state: all offices are down."""
         return self._first
 
-    def usual(self, world: GlobalState) -> Step | None:
-        """The default step; None in a final state."""
-        for letter in world.messages:
-            if self._passes(world, letter):
-                return self._arrival(letter)
-        office_states = [self.transitions.office_states[one] for one in world.office_states]
+    def usual(self, state: GlobalState) -> Step | None:
+        """Return the default step, or None in a final state."""
+        for message_id in state.messages:
+            if self._is_deliverable(state, message_id):
+                return self._build_delivery(message_id)
+
+        office_states = [self.transitions.office_states[number] for number in state.office_states]
         for office, office_state in enumerate(office_states):
             if not office_state.is_up:
                 return Step(office, START)
-        if world.filed < self._filings:
-            return self._filing(world)
-        waiting = [(one.timer_in_us, office) for office, one in enumerate(office_states) if one.timer_in_us is not None]
-        if world.split and self._first.reads:
-            waiting = self._of_larger_side(world, waiting)
-        if waiting and world.rings:
-            return Step(min(waiting)[1], RING)
-        return Step(-1, MENDED) if world.split else None
+        if state.filed < self._max_submissions:
+            return self._build_submission(state)
 
-    def possible(self, world: GlobalState) -> Iterator[Step]:
-        """All possible steps, the default one included."""
-        for letter in world.messages:
-            if self._passes(world, letter):
-                yield self._arrival(letter)
-                if world.losses:
-                    yield Step(self.transitions.messages[letter].receiver, LOST, letter)
-        if world.filed < self._filings:
-            yield self._filing(world)
-        for office, number in enumerate(world.office_states):
+        timers = [
+            (office_state.timer_in_us, office)
+            for office, office_state in enumerate(office_states)
+            if office_state.timer_in_us is not None
+        ]
+        if state.split and self._first.reads:
+            timers = self._choose_timer_of_larger_side(state, timers)
+        if timers and state.rings:
+            _, office = min(timers)
+            return Step(office, RING)
+        return Step(-1, MENDED) if state.split else None
+
+    def possible(self, state: GlobalState) -> Iterator[Step]:
+        """Yield all possible steps, the default one included."""
+        for message_id in state.messages:
+            if self._is_deliverable(state, message_id):
+                yield self._build_delivery(message_id)
+                if state.losses:
+                    yield Step(self.transitions.messages[message_id].receiver, LOST, message_id)
+        if state.filed < self._max_submissions:
+            yield self._build_submission(state)
+
+        for office, number in enumerate(state.office_states):
             office_state = self.transitions.office_states[number]
             if not office_state.is_up:
                 yield Step(office, START)
                 continue
-            if world.rings and office_state.timer_in_us is not None:
+            if state.rings and office_state.timer_in_us is not None:
                 yield Step(office, RING)
-            if world.crashes:
+            if state.crashes:
                 yield Step(office, CRASH)
-            if world.reads:
-                yield Step(office, READ - self._final(world))
-        if world.split:
+            if state.reads:
+                yield Step(office, READ - self._find_max_height(state))
+
+        if state.split:
             yield Step(-1, MENDED)
-        elif world.splits:
-            for group in range(1, 1 << self._offices - 1):
+        elif state.splits:
+            for group in range(1, 1 << (self._office_count - 1)):
                 yield Step(-1, SPLIT, group)
 
-    def after(self, world: GlobalState, step: Step) -> tuple[GlobalState, Transition | None]:
-        """The next state, and the transition of the office that took the step; None for a network event."""
-        office, given, letter = step
-        if given == SPLIT:
-            return world._replace(split=letter, splits=world.splits - 1), None
-        if given == MENDED:
-            return world._replace(split=0), None
-        office_states, messages, split, filed, crashes, losses, splits, rings, reads = world
-        if letter >= 0:
-            messages = tuple(one for one in messages if one != letter)
-        if given == LOST:
+    def after(self, state: GlobalState, step: Step) -> tuple[GlobalState, Transition | None]:
+        """Return the next state, and the transition of the office that took the step (None for a network event)."""
+        office, input_code, message_id = step
+        if input_code == SPLIT:  # it carries the bits of one side in place of a message
+            return state._replace(split=message_id, splits=state.splits - 1), None
+        if input_code == MENDED:
+            return state._replace(split=0), None
+
+        office_states, messages, split, filed, crashes, losses, splits, rings, reads = state
+        if message_id >= 0:
+            messages = tuple(number for number in messages if number != message_id)
+        if input_code == LOST:
             return GlobalState(office_states, messages, split, filed, crashes, losses - 1, splits, rings, reads), None
-        transition = self.transitions.transition(office_states[office], given)
+
+        transition = self.transitions.transition(office_states[office], input_code)
         if transition.office_state != office_states[office]:
             office_states = (*office_states[:office], transition.office_state, *office_states[office + 1 :])
         if transition.messages:
             messages = tuple(sorted({*messages, *transition.messages}))
-        if given == CRASH:
+
+        if input_code == CRASH:
             crashes -= 1
-        elif given == RING:
+        elif input_code == RING:
             rings -= 1
-        elif given <= READ:
+        elif input_code <= READ:
             reads -= 1
-        elif given <= FILE:
+        elif input_code <= FILE:
             filed += 1
         return GlobalState(office_states, messages, split, filed, crashes, losses, splits, rings, reads), transition
 
-    def _of_larger_side(self, world: GlobalState, timers: list[tuple[int, int]]) -> list[tuple[int, int]]:
-        """With reads, the timers of the larger side fire in turn, so that it replaces a leader that does not notice."""
-        side = 2 * world.split.bit_count() > self._offices
-        larger = [timer for timer in timers if bool(world.split >> timer[1] & 1) == side]
-        return [larger[world.rings % len(larger)]] if larger else timers
+    def _choose_timer_of_larger_side(self, state: GlobalState, timers: list[tuple[int, int]]) -> list[tuple[int, int]]:
+        """Choose the timers of the partition's larger side in turn. Return all timers if that side has none.
 
-    def _final(self, world: GlobalState) -> int:
-        """The length of the longest ledger."""
-        return max(len(self.transitions.office_states[one].ledger) for one in world.office_states)
+        With reads, this lets the larger side replace a leader that does not notice.
+        """
+        larger_side = 2 * state.split.bit_count() > self._office_count
+        candidates = [timer for timer in timers if bool(state.split >> timer[1] & 1) == larger_side]
+        return [candidates[state.rings % len(candidates)]] if candidates else timers
 
-    def _passes(self, world: GlobalState, letter: int) -> bool:
-        if not world.split:
+    def _find_max_height(self, state: GlobalState) -> int:
+        return max(len(self.transitions.office_states[number].ledger) for number in state.office_states)
+
+    def _is_deliverable(self, state: GlobalState, message_id: int) -> bool:
+        if not state.split:
             return True
-        letter_ = self.transitions.messages[letter]
-        return not (world.split >> letter_.sender ^ world.split >> letter_.receiver) & 1
+        message = self.transitions.messages[message_id]
+        sender_side = state.split >> message.sender & 1
+        receiver_side = state.split >> message.receiver & 1
+        return sender_side == receiver_side
 
-    def _arrival(self, letter: int) -> Step:
-        return Step(self.transitions.messages[letter].receiver, letter, letter)
+    def _build_delivery(self, message_id: int) -> Step:
+        return Step(self.transitions.messages[message_id].receiver, message_id, message_id)
 
-    def _filing(self, world: GlobalState) -> Step:
-        """Every entry reaches one office after the other."""
-        entry, office = divmod(world.filed, self._offices)
+    def _build_submission(self, state: GlobalState) -> Step:
+        """Build the next submission. Every entry reaches one office after the other."""
+        entry, office = divmod(state.filed, self._office_count)
         return Step(office, FILE - entry)

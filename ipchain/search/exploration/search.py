@@ -1,12 +1,11 @@
 """Search all orders of events, fewest surprises first, and check the safety rules in each state.
 
-The search visits all states that need no surprise (`global_state`), then those with one, with two, and so on. The first
-violation therefore needs the fewest surprises, and the search reaches long stories that a breadth-first search never
-sees. States with equal offices and equal messages in flight are visited once.
+A surprise is a deviation from the default step (see `global_state`), and a story is a sequence of steps. The search
+visits all states that need no surprise, then those with one, with two, and so on. The first violation therefore needs
+the fewest surprises, and the search reaches long stories that a breadth-first search never sees. States with equal
+offices and equal messages in flight are visited once. The module `diagram` prints a story.
 
 Source: delay-bounded scheduling (Emmi, Qadeer, Rakamaric, POPL 2011).
-
-Not here: printing a story (`diagram`).
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -23,28 +22,29 @@ Rule = Callable[[Transitions, tuple[int, ...], int], str]
 
 
 def one_ledger(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
-    """Of any two ledgers, one is a prefix of the other."""
-    mine = transitions.office_states[office_states[changed]].ledger
-    for other, number in enumerate(office_states):
-        theirs = transitions.office_states[number].ledger
-        if any(one != two for one, two in zip(mine, theirs, strict=False)):
-            return f"same-ledger: the ledgers of offices {changed} and {other} part"
+    """Check that of any two ledgers, one is a prefix of the other. Return the violation, or an empty string."""
+    ledger = transitions.office_states[office_states[changed]].ledger
+    for peer, state_number in enumerate(office_states):
+        peer_ledger = transitions.office_states[state_number].ledger
+        if any(block != peer_block for block, peer_block in zip(ledger, peer_ledger, strict=False)):
+            return f"same-ledger: the ledgers of offices {changed} and {peer} part"
     return ""
 
 
 def one_leader(transitions: Transitions, office_states: tuple[int, ...], changed: int) -> str:
-    """No round has two leaders, ever."""
-    mine = transitions.office_states[office_states[changed]].led
-    for other, number in enumerate(office_states):
-        shared = mine & transitions.office_states[number].led if other != changed else frozenset()
-        if shared:
-            return f"one-leader: offices {changed} and {other} both led round {min(shared)}"
+    """Check that no round has ever had two leaders. Return the violation, or an empty string."""
+    led_rounds = transitions.office_states[office_states[changed]].led
+    for peer, state_number in enumerate(office_states):
+        if peer == changed:
+            continue
+        if shared_rounds := led_rounds & transitions.office_states[state_number].led:
+            return f"one-leader: offices {changed} and {peer} both led round {min(shared_rounds)}"
     return ""
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """The number of states seen, the surprises of the newest, and the steps of the longest story."""
+    """The number of states seen (`worlds`), the surprises of the newest, and the steps of the `longest` story."""
 
     worlds: int
     surprises: int
@@ -53,7 +53,7 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """The result of a search. `story` leads to the first violation; both are empty if there is none.
+    """The result of a search. `story` leads to the first violation, `broken`; both are empty if there is none.
 
     `whole` is True when all states within the allowed surprises were visited.
     """
@@ -65,7 +65,7 @@ class Found:
 
 
 class NoLongerApplies(Exception):
-    """A step of a story cannot happen: the code has changed since, or the story is not whole. `at` counts from 0."""
+    """A step of a story cannot happen, as the code has changed or the story is incomplete. `at` counts from 0."""
 
     def __init__(self, at: int) -> None:
         super().__init__(f"the story no longer applies at step {at + 1}")
@@ -79,126 +79,126 @@ class Search:
         self._next_steps = next_steps
         self._rules = rules
         self._seen: dict[GlobalState, int] = {}
-        self._came_from: list[int] = []
-        self._by: list[Step | None] = []
-        self._steps: list[int] = []
-        self._longest = 0
+        self._parents: list[int] = []
+        self._incoming_steps: list[Step | None] = []
+        self._depths: list[int] = []
+        self._max_depth = 0
 
     def run(self, surprises: int, worlds: int, watch: Callable[[Progress], bool]) -> Found:
-        """Visit all states within this number of surprises, at most `worlds` of them."""
-        newest: list[GlobalState] = []
-        broken = self._follow(self._next_steps.first, -1, None, newest)
+        """Visit all states within this number of surprises, but no more than `worlds` states."""
+        frontier: list[GlobalState] = []
+        violation = self._follow_defaults(self._next_steps.first, -1, None, frontier)
         for level in range(1, surprises + 1):
-            if broken:
-                return self._found(level - 1, broken)
-            following: list[GlobalState] = []
-            for number, world in enumerate(newest):
-                if not number % 1024 and not watch(Progress(len(self._seen), level, self._longest)):
-                    return self._found(level)
-                broken = self._surprise(world, following)
-                if broken or len(self._seen) >= worlds:
-                    return self._found(level, broken)
-            newest = following
-        return self._found(surprises, broken, whole=not broken)
+            if violation:
+                return self._build_result(level - 1, violation)
+            next_frontier: list[GlobalState] = []
+            for index, state in enumerate(frontier):
+                if index % 1024 == 0 and not watch(Progress(len(self._seen), level, self._max_depth)):
+                    return self._build_result(level)
+                violation = self._explore_surprises(state, next_frontier)
+                if violation or len(self._seen) >= worlds:
+                    return self._build_result(level, violation)
+            frontier = next_frontier
+        return self._build_result(surprises, violation, whole=not violation)
 
     def replay(self, story: Sequence[Step]) -> str:
         """Replay a story and return its violation, or an empty text. Raises NoLongerApplies."""
-        world = self._next_steps.first
-        for at, step in enumerate(story):
-            if step not in self._next_steps.possible(world):
-                raise NoLongerApplies(at)
-            world, transition = self._next_steps.after(world, step)
-            broken = self._broken(world, step, transition)
-            if broken:
-                return broken
+        state = self._next_steps.first
+        for index, step in enumerate(story):
+            if step not in self._next_steps.possible(state):
+                raise NoLongerApplies(index)
+            state, transition = self._next_steps.after(state, step)
+            violation = self._check_rules(state, step, transition)
+            if violation:
+                return violation
         return ""
 
-    def shortened(self, story: Sequence[Step], broken: str) -> tuple[Step, ...]:
-        """A story that violates the same rule and from which no single step can be removed."""
-        rule = broken.partition(":")[0]
-        kept = list(story)
-        shorter = True
-        while shorter:
-            shorter = False
-            for place in reversed(range(len(kept))):
-                without = kept[:place] + kept[place + 1 :]
+    def shortened(self, story: Sequence[Step], violation: str) -> tuple[Step, ...]:
+        """Shrink a story until no single step can be removed without losing the violation of the same rule."""
+        rule = violation.partition(":")[0]
+        shortest = list(story)
+        has_shrunk = True
+        while has_shrunk:
+            has_shrunk = False
+            for index in reversed(range(len(shortest))):
+                candidate = shortest[:index] + shortest[index + 1 :]
                 try:
-                    same = self.replay(without).partition(":")[0] == rule
+                    violated_rule = self.replay(candidate).partition(":")[0]
                 except NoLongerApplies:
                     continue
-                if same:
-                    kept, shorter = without, True
-        return tuple(kept)
+                if violated_rule == rule:
+                    shortest = candidate
+                    has_shrunk = True
+        return tuple(shortest)
 
-    # ---- one world -------------------------------------------------------------------------------
+    # ---- visiting states -------------------------------------------------------------------------
 
-    def _surprise(self, world: GlobalState, following: list[GlobalState]) -> str:
-        """Follow every step from this state except the default one."""
-        next_steps, came_from = self._next_steps, self._seen[world]
-        usual = next_steps.usual(world)
-        for step in next_steps.possible(world):
-            if step == usual:
+    def _explore_surprises(self, state: GlobalState, frontier: list[GlobalState]) -> str:
+        """Follow every step from this state except the default one. Return the first violation, if any."""
+        next_steps = self._next_steps
+        parent = self._seen[state]
+        default_step = next_steps.usual(state)
+        for step in next_steps.possible(state):
+            if step == default_step:
                 continue
-            after, transition = next_steps.after(world, step)
-            if transition is None or not transition.news:
-                if after in self._seen:
-                    continue
-                broken = ""
-            else:
-                broken = self._broken(after, step, transition)
-            broken = self._note(after, came_from, step, broken) or self._follow(after, came_from, step, following)
-            if broken:
-                return broken
+            next_state, transition = next_steps.after(state, step)
+            if transition is not None and transition.news:
+                if violation := self._check_rules(next_state, step, transition):
+                    self._add_state(next_state, parent, step)  # even if it was seen before: the story ends here
+                    return violation
+            elif next_state in self._seen:
+                continue
+            if violation := self._follow_defaults(next_state, parent, step, frontier):
+                return violation
         return ""
 
-    def _follow(self, world: GlobalState, came_from: int, by: Step | None, following: list[GlobalState]) -> str:
-        """Visit this state and its default successors, until one is already known."""
-        while world not in self._seen:
-            came_from = self._keep(world, came_from, by)
-            following.append(world)
-            by = self._next_steps.usual(world)
-            if by is None:
+    def _follow_defaults(self, state: GlobalState, parent: int, step: Step | None, frontier: list[GlobalState]) -> str:
+        """Visit this state and its default successors until one is known. Return the first violation, if any."""
+        while state not in self._seen:
+            parent = self._add_state(state, parent, step)
+            frontier.append(state)
+            step = self._next_steps.usual(state)
+            if step is None:
                 return ""
-            world, transition = self._next_steps.after(world, by)
-            broken = self._note(world, came_from, by, self._broken(world, by, transition))
-            if broken:
-                return broken
+            state, transition = self._next_steps.after(state, step)
+            if violation := self._check_rules(state, step, transition):
+                self._add_state(state, parent, step)  # even if it was seen before: the story ends here
+                return violation
         return ""
 
-    def _note(self, world: GlobalState, came_from: int, by: Step, broken: str) -> str:
-        """Keep the violating state, even if it was seen before: the story ends here."""
-        if broken:
-            self._keep(world, came_from, by)
-        return broken
-
-    def _keep(self, world: GlobalState, came_from: int, by: Step | None) -> int:
-        number = len(self._came_from)
-        self._seen[world] = number
-        self._came_from.append(came_from)
-        self._by.append(by)
-        self._steps.append(self._steps[came_from] + 1 if came_from >= 0 else 0)
-        self._longest = max(self._longest, self._steps[-1])
+    def _add_state(self, state: GlobalState, parent: int, step: Step | None) -> int:
+        """Number a state, and remember that `step` led to it from the state numbered `parent`."""
+        number = len(self._parents)
+        self._seen[state] = number
+        self._parents.append(parent)
+        self._incoming_steps.append(step)
+        self._depths.append(self._depths[parent] + 1 if parent >= 0 else 0)
+        self._max_depth = max(self._max_depth, self._depths[-1])
         return number
 
-    def _broken(self, world: GlobalState, step: Step, transition: Transition | None) -> str:
+    def _check_rules(self, state: GlobalState, step: Step, transition: Transition | None) -> str:
+        """Return the violation that this step caused, or an empty string."""
         if transition is None or not transition.news:
             return ""
         if transition.broken:
             return transition.broken
-        told = (rule(self._next_steps.transitions, world.office_states, step.office) for rule in self._rules)
-        return next((one for one in told if one), "")
+        for rule in self._rules:
+            if violation := rule(self._next_steps.transitions, state.office_states, step.office):
+                return violation
+        return ""
 
-    # ---- the end ---------------------------------------------------------------------------------
+    # ---- the result ------------------------------------------------------------------------------
 
-    def _found(self, surprises: int, broken: str = "", *, whole: bool = False) -> Found:
-        progress = Progress(len(self._seen), surprises, self._longest)
-        if not broken:
+    def _build_result(self, surprises: int, violation: str = "", *, whole: bool = False) -> Found:
+        progress = Progress(len(self._seen), surprises, self._max_depth)
+        if not violation:
             return Found(progress, whole)
-        story = self.shortened(tuple(self._last_story())[::-1], broken)
+        story = self.shortened(tuple(self._trace_back())[::-1], violation)
         return Found(progress, whole, self.replay(story), story)
 
-    def _last_story(self) -> Iterator[Step]:
-        number = len(self._came_from) - 1
-        while (by := self._by[number]) is not None:
-            yield by
-            number = self._came_from[number]
+    def _trace_back(self) -> Iterator[Step]:
+        """Yield the steps that led to the newest state, last step first."""
+        number = len(self._parents) - 1
+        while (step := self._incoming_steps[number]) is not None:
+            yield step
+            number = self._parents[number]

@@ -1,11 +1,9 @@
-"""A digest of all state that decides the future behaviour of an office.
+"""Hash all state that decides the future behaviour of an office, so that the model checker can merge equal states.
 
 The digest traverses the objects themselves, so no protocol has to declare its state, and none can forget a part. Keys
 and random streams are left out. Times count relative to now, because no protocol depends on absolute time.
 
-It runs for every new transition, so it is one loop over a stack, and the encoder does the rest.
-
-Not here: which offices are compared (`transitions`).
+It runs for every new transition (see `transitions`), so it is one loop over a stack, and the encoder does the rest.
 """
 
 from collections import deque
@@ -36,62 +34,64 @@ LONG_AGO_US: Final[Micros] = 600 * SECOND
 Inside = Callable[[Any], tuple[Any, ...]]
 """Lists the parts of an object in a fixed order."""
 
-_PLAIN: Final = frozenset((str, bytes, bool, float, type(None)))
-_CANNOT_CHANGE: Final = frozenset((tuple, frozenset, Fraction))
-_SAYS_NOTHING: Final = (RandomStream, IdealSignatures, IdealSigner, FunctionType, BuiltinMethodType, type)
+_SCALAR_TYPES: Final = frozenset((str, bytes, bool, float, type(None)))
+_IMMUTABLE_TYPES: Final = frozenset((tuple, frozenset, Fraction))
+_IGNORED_TYPES: Final = (RandomStream, IdealSignatures, IdealSigner, FunctionType, BuiltinMethodType, type)
 
 
 def state_digest(now: Micros, *parts: Any) -> bytes:
-    """16 bytes that are equal for equivalent states, each relative to its own `now`."""
-    words: list[Any] = []
-    seen: dict[int, int] = {}
-    left = list(parts)
-    while left:
-        thing = left.pop()
-        kind = type(thing)
+    """Compute 16 bytes that are equal for equivalent states, each relative to its own `now`."""
+    tokens: list[Any] = []
+    visit_numbers: dict[int, int] = {}
+    stack = list(parts)
+    while stack:
+        value = stack.pop()
+        kind = type(value)
         if kind is int:
-            words.append(thing if thing < START_US else ("ago", min(LONG_AGO_US, now - thing)))
+            tokens.append(value if value < START_US else ("ago", min(LONG_AGO_US, now - value)))
             continue
-        if kind in _PLAIN:
-            words.append(thing)
+        if kind in _SCALAR_TYPES:
+            tokens.append(value)
             continue
+
         if kind is MethodType:
-            words.append(thing.__name__)
-            thing = thing.__self__
-            kind = type(thing)
-        inside = _INSIDE[kind] if kind in _INSIDE else _learnt(kind)
-        if inside is None:
-            words.append(thing)
+            tokens.append(value.__name__)
+            value = value.__self__
+            kind = type(value)
+        list_parts = _PART_LISTERS[kind] if kind in _PART_LISTERS else _cache_lister(kind)
+        if list_parts is None:
+            tokens.append(value)
             continue
-        if inside is _nothing:
+        if list_parts is _list_no_parts:
             continue
-        if kind not in _CANNOT_CHANGE:
+
+        if kind not in _IMMUTABLE_TYPES:
             # One object in two places behaves differently from two equal objects when it is changed.
-            place = seen.get(id(thing))
-            if place is not None:
-                words.append(("again", place))
+            visit_number = visit_numbers.get(id(value))
+            if visit_number is not None:
+                tokens.append(("again", visit_number))
                 continue
-            seen[id(thing)] = len(seen)
-        within = inside(thing)
-        words.append((kind.__name__, len(within)))
-        left += within
-    return blake2b(encode(words), digest_size=16).digest()
+            visit_numbers[id(value)] = len(visit_numbers)
+        children = list_parts(value)
+        tokens.append((kind.__name__, len(children)))
+        stack += children
+    return blake2b(encode(tokens), digest_size=16).digest()
 
 
-_INSIDE: Final[dict[type, Inside | None]] = {}
+_PART_LISTERS: Final[dict[type, Inside | None]] = {}
 """A cache by type; None for types that the encoder handles itself."""
 
 
-def _learnt(kind: type) -> Inside | None:
-    _INSIDE[kind] = found = _inside(kind)
-    return found
+def _cache_lister(kind: type) -> Inside | None:
+    _PART_LISTERS[kind] = lister = _choose_lister(kind)
+    return lister
 
 
-def _inside(kind: type) -> Inside | None:
+def _choose_lister(kind: type) -> Inside | None:
     if issubclass(kind, Struct):
         return None
-    if issubclass(kind, _SAYS_NOTHING):
-        return _nothing
+    if issubclass(kind, _IGNORED_TYPES):
+        return _list_no_parts
     if issubclass(kind, Enum | Fraction):
         return lambda value: (str(value),)
     if issubclass(kind, tuple | list | deque):
@@ -101,28 +101,29 @@ def _inside(kind: type) -> Inside | None:
     if issubclass(kind, AbstractSet):
         return lambda members: tuple(sorted(map(repr, members)))
     if issubclass(kind, CoreContext):
-        return lambda seat: (seat.pending,)  # the rest never changes, or is compared as the disk and the ledger
+        return lambda context: (context.pending,)  # the rest never changes, or is compared as the disk and the ledger
     if kind is PluginCore:
         return lambda core: core.state
-    return _fields(kind)
+    return _build_attribute_lister(kind)
 
 
-def _nothing(_thing: Any) -> tuple[Any, ...]:
-    """No parts, for objects that do not affect behaviour."""
+def _list_no_parts(_value: Any) -> tuple[Any, ...]:
+    """List no parts, for objects that do not affect behaviour."""
     return ()
 
 
-def _fields(kind: type) -> Inside:
-    """Lists the attributes of an instance; None for one that was never set."""
-    slots = [name for one in kind.__mro__ for name in getattr(one, "__slots__", ())]
+def _build_attribute_lister(kind: type) -> Inside:
+    """Build a function that lists the attributes of an instance, with None for a slot that was never set."""
+    slots = [name for base in kind.__mro__ for name in getattr(base, "__slots__", ())]
     names = tuple(sorted(name for name in slots if not name.startswith("__")))
-    all_of = attrgetter(*names) if len(names) > 1 else None
+    get_slots = attrgetter(*names) if len(names) > 1 else None
 
-    def fields(thing: Any) -> tuple[Any, ...]:
+    def list_attributes(instance: Any) -> tuple[Any, ...]:
+        values: tuple[Any, ...]
         try:
-            held: tuple[Any, ...] = all_of(thing) if all_of else tuple(getattr(thing, name) for name in names)
+            values = get_slots(instance) if get_slots else tuple(getattr(instance, name) for name in names)
         except AttributeError:
-            held = tuple(getattr(thing, name, None) for name in names)
-        return (*held, vars(thing)) if hasattr(thing, "__dict__") else held
+            values = tuple(getattr(instance, name, None) for name in names)
+        return (*values, vars(instance)) if hasattr(instance, "__dict__") else values
 
-    return fields
+    return list_attributes

@@ -1,4 +1,4 @@
-"""Save a story to a file, and replay it on later code.
+"""Save a story (a sequence of steps that the model checker found) to a file, and replay it on later code.
 
 A message is identified by sender, receiver, type and digest. If the code does not send it any more, the replay stops
 and names the step.
@@ -22,7 +22,7 @@ from ipchain.text_files import text_in
 
 
 class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
-    """One step. `letter` names the message that arrives or is lost, `group` the offices that are cut off."""
+    """One step. `given` is the input, `letter` the message that arrives or is lost, `group` the offices cut off."""
 
     office: int
     given: int
@@ -31,7 +31,7 @@ class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 class SavedStory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """A story with its model, number of offices and limits."""
+    """A story with its model, number of offices and limits. `breaks` is the violation that it leads to."""
 
     model: str
     offices: int
@@ -46,7 +46,7 @@ ARRIVES: Final = 0
 
 def save(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
     """Write a story that was found in this exploration."""
-    steps = tuple(_told(explored, step) for step in story)
+    steps = tuple(_to_saved_step(explored, step) for step in story)
     saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
     path.write_bytes(msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n")
 
@@ -54,9 +54,9 @@ def save(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story
 def replay(
     path: Path, plugin_of: Callable[[str], Plugin | None] = lambda _model: None
 ) -> tuple[Exploration, tuple[Step, ...], str]:
-    """Replay a saved story, and return it with its violation; the violation is empty if there is none.
+    """Replay a saved story, and return it with its violation, which is empty if there is none.
 
-    Raises UsageError for a file that is no saved story, NoLongerApplies when a step is not possible any more.
+    Raises UsageError for a file that is not a saved story, and NoLongerApplies if a step is no longer possible.
     """
     try:
         saved = msgspec.json.decode(text_in(path.read_bytes()), type=SavedStory)
@@ -65,28 +65,31 @@ def replay(
         raise UsageError(f"{path} is no story that 'ipchain explore --save' wrote: {error}") from error
     if not saved.steps:
         raise UsageError(f"{path} has no steps: a story in which nothing happens shows nothing")
+
     next_steps = explored.next_steps
-    world, story = next_steps.first, []
-    for at, told in enumerate(saved.steps):
-        step = next((one for one in next_steps.possible(world) if _told(explored, one) == told), None)
+    state = next_steps.first
+    story = []
+    for index, saved_step in enumerate(saved.steps):
+        matches = (step for step in next_steps.possible(state) if _to_saved_step(explored, step) == saved_step)
+        step = next(matches, None)
         if step is None:
-            raise NoLongerApplies(at)
+            raise NoLongerApplies(index)
         story.append(step)
-        world, transition = next_steps.after(world, step)
+        state, transition = next_steps.after(state, step)
         if transition is not None and transition.broken:
             break
     return explored, tuple(story), explored.search.replay(story)
 
 
-def _told(explored: Exploration, step: Step) -> SavedStep:
+def _to_saved_step(explored: Exploration, step: Step) -> SavedStep:
     if step.given == SPLIT:
         return SavedStep(step.office, SPLIT, group=step.letter)
     if step.letter < 0:
         return SavedStep(step.office, step.given)
-    letter = _name(explored.next_steps.transitions.messages[step.letter])
-    return SavedStep(step.office, LOST if step.given == LOST else ARRIVES, letter)
+    message_name = _identify_message(explored.next_steps.transitions.messages[step.letter])
+    return SavedStep(step.office, LOST if step.given == LOST else ARRIVES, message_name)
 
 
-def _name(letter: MessageInFlight) -> str:
-    body = sha256(encode(letter.message)).hexdigest()[:16]
-    return f"{letter.sender}>{letter.receiver} {type(letter.message).__name__} {body}"
+def _identify_message(in_flight: MessageInFlight) -> str:
+    digest = sha256(encode(in_flight.message)).hexdigest()[:16]
+    return f"{in_flight.sender}>{in_flight.receiver} {type(in_flight.message).__name__} {digest}"

@@ -1,6 +1,6 @@
-"""Executes the steps of a legal story on the registers alone, without consensus, network or keys.
+"""Execute a scenario's legal steps directly on the registers, without consensus, network or keys.
 
-Each entry is a block of its own. Not played: certificates, and the handing out of deposited texts.
+Each entry is a block of its own. Certificates are not issued, and deposited texts are not handed out.
 """
 
 from collections.abc import Sequence
@@ -23,7 +23,7 @@ class RegistersAlone:
     """The registers of a scenario, and its calendar. The offices in `answering` answer each designation at once."""
 
     def __init__(self, scenario: Scenario, answering: Sequence[OfficeId]) -> None:
-        profiles = {one.code: one.legal for one in scenario.offices}
+        profiles = {office.code: office.legal for office in scenario.offices}
         self.laws = laws_of(profiles)
         self.registers = Registers(profiles, {}, self.laws, scenario.courts)
         self.today = scenario.calendar
@@ -40,9 +40,12 @@ class RegistersAlone:
             if isinstance(request, DepositRequest):
                 request = sealed(request, step.id, IdealCiphers(0, ()).cipher(step.office))
             self._execute(step.office, step.id, request)
-        for office in self._answering if step.verb in {"extend", "assign", "decide"} else ():
-            for name in self.registers.awaiting(office):
-                self._execute(office, "", self.registers.answer_by_law(office, name))
+
+        if step.verb not in {"extend", "assign", "decide"}:
+            return
+        for office in self._answering:
+            for right in self.registers.awaiting(office):
+                self._execute(office, "", self.registers.answer_by_law(office, right))
 
     def _execute(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         number = len(self.executed) + 1

@@ -1,4 +1,4 @@
-"""Run random schedules, and count violations and coverage.
+"""Run a fuzzing campaign: execute random schedules, and count violations and coverage.
 
 `find_violations` is `ipchain fuzz` as a function; tests with planted bugs call it. A campaign passes only if
 it reached every situation listed in `coverage`.
@@ -66,12 +66,14 @@ class Breach:
 
 @dataclass(frozen=True, slots=True)
 class Played:
-    """The result of one schedule, as picklable values.
+    """The result of running one schedule, as picklable values.
 
-    `digest` is the trace hash and `lasted_us` the simulated time. `tested` lists the exercised checks, `reached` the
-    situations of `coverage`, and `uncounted` the failed checks that the model does not guarantee. `pairs` are
-    those of state and event, and `sent` the kinds of message. `counts` are the entries and rights of a story without
-    consensus, and how many of them the second reading has judged. `excuses` say why each of `uncounted` is no alarm.
+    - `digest` is the trace hash, and `lasted_us` the simulated time.
+    - `tested` lists the exercised checks, and `reached` the situations of `coverage`.
+    - `uncounted` lists the failed checks that the model does not guarantee, and `excuses` says why for each.
+    - `pairs` are the pairs of protocol state and event that occurred, and `sent` the kinds of message.
+    - `counts` are the entries and rights of a run without consensus, and how many of them the second reading (the
+      checkers' own implementation of the law) has checked.
     """
 
     seed: int
@@ -94,34 +96,35 @@ class Played:
 
 
 def is_model(target: str) -> bool:
-    """True for a protocol, built in or a plugin, and for `ledgers` and `law`; false for a scenario."""
+    """Return whether the target is a protocol (built in or a plugin), `ledgers` or `law`, rather than a scenario."""
     return target in {*MODELS, LEDGERS, LAW} or names_plugin(target)
 
 
 def schedule_of(
     target: str, seed: int, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
 ) -> Scenario:
-    """The schedule of a seed: drawn for a model, a plugin, `ledgers` or `law`, or a scenario with random faults added.
+    """Draw the schedule of a seed for a model, a plugin, `ledgers` or `law`, or add random faults to a scenario.
 
     Seeds rotate through the `cells` of a comparison; empty means all. With `liars`, every generated schedule has
-    Byzantine offices if the model tolerates them.
+    Byzantine offices if the model tolerates them. `draw` is the version of the generator.
     """
     if target in MODELS:
-        return _drawn(target, seed, liars=liars, draw=draw)
+        return _draw_for_model(target, seed, liars=liars, draw=draw)
     if target == LEDGERS:
         return drawn_ledgers(seed, law_of(draw))
     if target == LAW:
         return drawn_story(seed, draw)
     if names_plugin(target):
-        own = scenario_under(target)
-        schedule = _drawn(own.consensus.model, seed, liars=liars, draw=draw)
+        plugin_scenario = scenario_under(target)
+        schedule = _draw_for_model(plugin_scenario.consensus.model, seed, liars=liars, draw=draw)
         return replace(
             schedule,
-            name=schedule.name.replace(own.consensus.model, own.consensus.name, 1),
-            consensus=replace(schedule.consensus, plugin=own.consensus.plugin),
-            plugins=own.plugins,
-            beside=own.beside,
+            name=schedule.name.replace(plugin_scenario.consensus.model, plugin_scenario.consensus.name, 1),
+            consensus=replace(schedule.consensus, plugin=plugin_scenario.consensus.plugin),
+            plugins=plugin_scenario.plugins,
+            beside=plugin_scenario.beside,
         )
+
     scenario = load(target)
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
@@ -129,23 +132,28 @@ def schedule_of(
     return with_random_faults(scenario, seed)
 
 
-def _drawn(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:
-    """Settings change only under the built-in protocols, whose time bounds are known, and their variants."""
+def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:
+    """Draw a special kind of schedule if the seed selects one and this version has it, or else an ordinary one.
+
+    Settings change only under the built-in protocols, whose time bounds are known, and their variants.
+    """
     model = cast("ModelName", name)
-    may_change = is_at_least(draw, 3) and not liars and name in get_args(ModelName)
-    return (
-        (sometimes_with_settings(model, seed, law_of(draw)) if may_change else None)
-        or (sometimes_with_history(model, seed, liars=liars, draw=draw) if is_at_least(draw, 3) else None)
-        or (sometimes_with_non_validators(model, seed, liars=liars, draw=draw) if is_at_least(draw, 5) else None)
-        or (sometimes_with_leader_changes(model, seed, draw) if is_at_least(draw, 6) and not liars else None)
-        or drawn(model, seed, liars=liars, draw=draw)
-    )
+    schedule = None
+    if is_at_least(draw, 3) and not liars and name in get_args(ModelName):
+        schedule = sometimes_with_settings(model, seed, law_of(draw))
+    if not schedule and is_at_least(draw, 3):
+        schedule = sometimes_with_history(model, seed, liars=liars, draw=draw)
+    if not schedule and is_at_least(draw, 5):
+        schedule = sometimes_with_non_validators(model, seed, liars=liars, draw=draw)
+    if not schedule and is_at_least(draw, 6) and not liars:
+        schedule = sometimes_with_leader_changes(model, seed, draw)
+    return schedule or drawn(model, seed, liars=liars, draw=draw)
 
 
 def variant_of(
     target: str, lineage: Lineage, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
 ) -> Scenario:
-    """The schedule of the first seed, varied by each further one."""
+    """Draw the schedule of the lineage's first seed, and mutate it with each further seed."""
     schedule = schedule_of(target, lineage[0], cells, liars=liars, draw=draw)
     for seed in lineage[1:]:
         schedule = varied(schedule, seed, "" if is_model(target) and target != LEDGERS else DRAWN)
@@ -154,72 +162,79 @@ def variant_of(
 
 @gc_afterwards()
 def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
-    """Play one schedule and judge it."""
+    """Run one schedule, and collect its verdicts and coverage."""
     result = run_through(scenario, signatures=signatures)
-    broken = [one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
-    counted = [one for one in broken if is_needed(one.severity)]
+
+    failed = [verdict for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
+    counted = [verdict for verdict in failed if is_needed(verdict.severity)]
     if has_known_hole(result):
-        counted = [one for one in counted if one.id not in _NEED_ONE_TITLE]
+        counted = [verdict for verdict in counted if verdict.id not in _NEED_ONE_TITLE]
+    uncounted = [verdict for verdict in failed if verdict not in counted]
+
     traces = [result.trace, *(part.trace for part in result.parts.values())]
     return Played(
         seed=scenario.seed,
         digest=result.digest,
         messages=sum(result.trace.counts.values()),
         lasted_us=result.ended_at_us,
-        tested=tuple(one.id for one in result.verdicts if one.finding is not Finding.NOT_TESTED),
+        tested=tuple(verdict.id for verdict in result.verdicts if verdict.finding is not Finding.NOT_TESTED),
         reached=situations_reached(LEDGERS if result.parts else scenario.consensus.model, chain.from_iterable(traces)),
-        breaches=tuple(Breach(one.id, str(one.observed), kind_of(one.observed)) for one in counted),
-        uncounted=tuple(one.id for one in broken if one not in counted),
+        breaches=tuple(Breach(verdict.id, str(verdict.observed), kind_of(verdict.observed)) for verdict in counted),
+        uncounted=tuple(verdict.id for verdict in uncounted),
         pairs=frozenset().union(*(pairs_reached(trace.compact) for trace in traces)),
         sent=frozenset(result.trace.counts),
-        excuses=tuple(_excuse(scenario, one) for one in broken if one not in counted),
+        excuses=tuple(_explain_uncounted(scenario, verdict) for verdict in uncounted),
     )
 
 
-def _excuse(scenario: Scenario, broken: Verdict) -> str:
-    if is_needed(broken.severity):
+def _explain_uncounted(scenario: Scenario, verdict: Verdict) -> str:
+    """Explain why a failed check does not count as a violation."""
+    if is_needed(verdict.severity):
         return "a fault delayed a hash lock, which is known to double a title then (docs/several-ledgers.md)"
     if not all(map(is_within_fault_bound, ledgers_of(scenario))):
         return "more offices lied than the protocol tolerates"
     if not links_promise(scenario):
         return "lying relayers held as many keys as their link asks for"
-    if refounds(scenario) and broken.id in {"same-ledger", "nothing-lost"}:
+    if refounds(scenario) and verdict.id in {"same-ledger", "nothing-lost"}:
         return "the schedule has the emergency clause, which gives up this guarantee to go on without a quorum"
     return "the scenario says that it should hold, not that it must"
 
 
 @gc_afterwards()
 def play_alone(scenario: Scenario) -> Played:
-    """Execute a legal story without consensus, and let the second reading judge it. The digest is the state root."""
-    guarantees, records = second_reading(scenario), [(0, event) for event in events_of(scenario)]
+    """Execute the legal steps without consensus, and check them by the second reading. The digest is the state root."""
+    checkers = second_reading(scenario)
+    records = [(0, event) for event in events_of(scenario)]
     for now, event in records:
-        for one in guarantees:
-            if type(event) in one.watches:
-                one.observe(now, event)
-    for one in guarantees:
-        one.close(0)
+        for checker in checkers:
+            if type(event) in checker.watches:
+                checker.observe(now, event)
+    for checker in checkers:
+        checker.close(0)
+
     entries = [event for _, event in records if isinstance(event, EntryExecuted)]
-    alarms = ((one.name, one.tally.breach.observed) for one in guarantees if one.tally.breach)
+    counts = (
+        ("entries", len(entries)),
+        ("entries_judged", sum(checker.judged for checker in checkers if isinstance(checker, RegisterRules))),
+        ("rights", len({entry.right for entry in entries if entry.kind})),
+        ("rights_not_tested", len({right for checker in checkers for right in checker.left})),
+    )
+    violations = ((checker.name, checker.tally.breach.observed) for checker in checkers if checker.tally.breach)
     return Played(
         seed=scenario.seed,
         digest=next(event.state_root for _, event in records if isinstance(event, LedgerShown)),
         messages=0,
         lasted_us=0,
-        tested=tuple(one.name for one in guarantees if one.tally.checks and not one.tally.missed),
+        tested=tuple(checker.name for checker in checkers if checker.tally.checks and not checker.tally.missed),
         reached=situations_reached(LAW, records),
-        breaches=tuple(Breach(name, str(observed), kind_of(observed)) for name, observed in alarms),
+        breaches=tuple(Breach(name, str(observed), kind_of(observed)) for name, observed in violations),
         pairs=pairs_reached(records),
-        counts=(
-            ("entries", len(entries)),
-            ("entries_judged", sum(one.judged for one in guarantees if isinstance(one, RegisterRules))),
-            ("rights", len({one.right for one in entries if one.kind})),
-            ("rights_not_tested", len({right for one in guarantees for right in one.left})),
-        ),
+        counts=counts,
     )
 
 
 def play_for(target: str, scenario: Scenario, signatures: Signatures = "ideal") -> Played:
-    """Play a schedule as the search for this target does."""
+    """Run a schedule as the fuzzer does for this target: without consensus for `law`, and otherwise in full."""
     return play_alone(scenario) if target == LAW else play(scenario, signatures)
 
 
@@ -233,18 +248,18 @@ def find_violations(
     liars: bool = False,
     draw: Draw = NEWEST,
 ) -> Iterator[Played]:
-    """Play the schedules of these seeds in order; with `stop_at_first`, none after the first in which a check broke.
+    """Run the schedules of these seeds in order. With `stop_at_first`, stop after the first that violates a check.
 
-    `target` is a consensus model, or a scenario by its name or path. Raises ScenarioError for a wrong one.
+    `target` is a consensus model, or a scenario by its name or path. Raises ScenarioError for an invalid one.
     """
     for seed in seeds:
         try:
-            played = play_for(target, schedule_of(target, seed, cells, liars=liars, draw=draw), signatures)
+            result = play_for(target, schedule_of(target, seed, cells, liars=liars, draw=draw), signatures)
         except Exception as error:
             error.add_note(f"In the schedule of seed {seed} for {target}{', with liars' * liars}, draw {draw}.")
             raise
-        yield played
-        if stop_at_first and played.breaches:
+        yield result
+        if stop_at_first and result.breaches:
             return
 
 
@@ -274,15 +289,15 @@ class Campaign:
         self._simulated_us: Micros = 0
 
     def add(self, played: Played) -> None:
-        """One more schedule."""
+        """Add the result of one schedule to the totals."""
         self.seeds.append(played.seed)
         if played.breaches:
             self.violating.append(played.seed)
         self.tested.update(played.tested)
         self.broken.update(played.broken)
         self.uncounted.update(played.uncounted)
-        for name, why in zip(played.uncounted, played.excuses, strict=False):
-            self.excuses.setdefault(name, Counter())[why] += 1
+        for name, excuse in zip(played.uncounted, played.excuses, strict=False):
+            self.excuses.setdefault(name, Counter())[excuse] += 1
         self.reached.update(played.reached)
         if not played.pairs <= self.pairs.keys():
             self.last_new = len(self.seeds)
@@ -314,7 +329,7 @@ class Campaign:
         return bool(self.tested) and (len(self.seeds) < ENOUGH or not self.unreached)
 
     def record(self, wall_us: Micros) -> dict[str, object]:
-        """Everything as plain values, fit for JSON."""
+        """Return the totals as plain values for JSON."""
         return {
             "ipchain": VERSION,
             "model": self.target,
