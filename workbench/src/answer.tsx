@@ -1,33 +1,33 @@
-// The answer with what explains it, and how far Python is. An answer that is not that of the text says so.
+// The answer panel: the answer, its grounds, and Python's progress. An answer to an earlier text is marked outdated.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import { Asked } from "./asked";
-import { Before, WhatChanged } from "./changed";
-import { eventsOf, rowOf } from "./lines";
+import { QuestionHeading } from "./asked";
+import { EarlierAnswer, WhatChanged } from "./changed";
+import { listEventLines, findRow } from "./lines";
 import { AdviceButton, adviceProgress } from "./needs";
-import { inStoryWords } from "./options";
+import { replaceIdsByNames } from "./options";
 import { Picture, playhead } from "./picture";
 import { hasRow, OtherProblems } from "./problems";
 import { python } from "./python";
 import { focus } from "./screen";
 import type { Answer, Localized } from "./site";
-import { filled } from "./slots";
+import { fillTemplate } from "./slots";
 import type { Story } from "./story";
 import { Numeral } from "./switch";
-import { inList, local, lookUp, say, whyNoResult } from "./words";
+import { withSeparators, localise, lookUp, say, explainNoResult } from "./words";
 
-/** After a longer first ground, the second one is folded. */
-const LONGEST_OF_TWO_GROUNDS = 150;
-const MOST_CAUSES = 3;
-/** A longer answer is set as a sentence. */
-const LONGEST_WORD = 32;
+/** If the first ground has more characters, the second one is collapsed. */
+const MAX_FIRST_GROUND_LENGTH = 150;
+const MAX_CAUSES = 3;
+/** A longer answer is typeset as a sentence, not as a headline. */
+const MAX_HEADLINE_LENGTH = 32;
 
 export function Answers({ story }: { story: Story }) {
-  const answer = story.now?.answer;
+  const answer = story.latest?.answer;
   return (
     <section id="answer" tabIndex={-1} aria-label={say("answer")}>
-      <Asked story={story} />
+      <QuestionHeading story={story} />
       <div class="now" aria-live="polite" aria-atomic="true">
         {answer && <Headline story={story} answer={answer} />}
       </div>
@@ -37,40 +37,40 @@ export function Answers({ story }: { story: Story }) {
         <WhatChanged story={story} />
         {answer && <Grounds story={story} answer={answer} />}
         <ButFor story={story} />
-        {answer && <Rest answer={answer} />}
+        {answer && <FurtherAnswers answer={answer} />}
       </dl>
       {story.isNeeds ? <AdviceButton story={story} /> : <Picture story={story} />}
     </section>
   );
 }
 
-/** A failure of the register comes before any answer. With `isBrief`, the sentences that follow are left out. */
+/** A failure of the register comes before any answer. With `isBrief`, the sentences after the first are omitted. */
 function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; isBrief?: boolean }) {
   const {
     sentences,
-    questions: [asked],
+    questions: [question],
     register,
   } = answer;
-  const short = asked ? local(asked.short) : "";
+  const short = question ? localise(question.short) : "";
   const [opening, ...rest] = sentences;
-  const isWhole = register === "whole";
+  const isRegisterIntact = register === "whole";
   const outdated = !story.isAnswered && <span class="outdated-mark">{say("outdated")}</span>;
   return (
     <>
       {opening && (
-        <p class={isWhole ? "headline long" : "headline long broken"}>
+        <p class={isRegisterIntact ? "headline long" : "headline long broken"}>
           {outdated}
           <b>
-            {!isWhole && "✕ "}
-            {local(opening)}
+            {!isRegisterIntact && "✕ "}
+            {localise(opening)}
           </b>
         </p>
       )}
-      {!isBrief && rest.map((sentence, i) => <p key={i}>{local(sentence)}</p>)}
-      {asked && (
-        <p class={short.length <= LONGEST_WORD ? "headline" : "headline long"}>
+      {!isBrief && rest.map((sentence, i) => <p key={i}>{localise(sentence)}</p>)}
+      {question && (
+        <p class={short.length <= MAX_HEADLINE_LENGTH ? "headline" : "headline long"}>
           {!opening && outdated}
-          <b>{short + say("full-stop")}</b> {asked.reason && local(asked.reason)}
+          <b>{short + say("full-stop")}</b> {question.reason && localise(question.reason)}
         </p>
       )}
     </>
@@ -84,46 +84,47 @@ const Labelled = ({ label, name, children }: { label: string; name?: string; chi
   </div>
 );
 
-/** The first grounds with the steps that they rest on. The other grounds, the remarks and the trace hash unfold. */
+/** The first grounds with the steps that they rest on. "More" expands the other grounds, remarks and trace hash. */
 function Grounds({ story, answer }: { story: Story; answer: Answer }) {
   const [isOpen, setOpen] = useState(false);
   const { grounds = [], groundRows = [], restsOn = [], unknown = [] } = answer.questions[0] ?? {};
   const { remarks, traceHash } = answer;
-  const events = eventsOf(story, story.now);
+  const events = listEventLines(story, story.latest);
   const numerals = (ids: string[] = []) =>
     events.filter(({ id }) => ids.includes(id)).map((line) => <Numeral key={line.id} line={line} />);
-  const count = (grounds[0]?.en.length ?? 0) > LONGEST_OF_TWO_GROUNDS ? 1 : 2;
-  const told = grounds.map((ground, i) => (
+  const visibleCount = (grounds[0]?.en.length ?? 0) > MAX_FIRST_GROUND_LENGTH ? 1 : 2;
+  const groundParagraphs = grounds.map((ground, i) => (
     <p key={i}>
-      {local(ground)}
+      {localise(ground)}
       {numerals(groundRows[i])}
     </p>
   ));
   const steps = restsOn
-    .filter((step) => !groundRows.slice(0, count).flat().includes(step.switch))
+    .filter((step) => !groundRows.slice(0, visibleCount).flat().includes(step.switch))
     .map((step) => (
       <span key={step.switch}>
-        {inStoryWords(story, local(step.said))}
+        {replaceIdsByNames(story, localise(step.said))}
         {numerals([step.switch])}
       </span>
     ));
-  // What the model lacks may concern other steps than those of the answer.
-  const names = (said: Localized, id: string) => said.en.includes(`"${id}"`);
-  const isApt = (said: Localized) =>
-    restsOn.some((step) => names(said, step.switch)) || !events.some(({ id }) => names(said, id));
+  // A gap in the legal model is relevant unless it is only about steps on which the answer does not rest.
+  const mentions = (text: Localized, id: string) => text.en.includes(`"${id}"`);
+  const isRelevant = (text: Localized) =>
+    restsOn.some((step) => mentions(text, step.switch)) || !events.some(({ id }) => mentions(text, id));
   const isNew = (remark: Localized) => story.pinned?.answer.remarks.every(({ en }) => en !== remark.en);
-  const doubts = [...unknown.filter(isApt).slice(0, 1), ...remarks.filter(isNew).slice(0, 2)];
+  const caveats = [...unknown.filter(isRelevant).slice(0, 1), ...remarks.filter(isNew).slice(0, 2)];
   // Without grounds, as in a comparison, the remarks are what explains the answer.
-  const remarked = grounds.length + steps.length > 0 ? [] : remarks.filter((one) => !doubts.includes(one)).slice(0, 3);
-  const lines = (said: Localized[], tone: string) =>
-    said.map((line, i) => (
+  const explanations =
+    grounds.length + steps.length > 0 ? [] : remarks.filter((remark) => !caveats.includes(remark)).slice(0, 3);
+  const renderParagraphs = (texts: Localized[], tone: string) =>
+    texts.map((line, i) => (
       <p key={i} class={tone}>
-        {inStoryWords(story, local(line))}
+        {replaceIdsByNames(story, localise(line))}
       </p>
     ));
-  const isFolded = (said: Localized) => !doubts.includes(said) && !remarked.includes(said);
-  const hasMore = grounds.length > count || [...unknown, ...remarks].some(isFolded) || traceHash !== "";
-  if (!hasMore && grounds.length + doubts.length + remarked.length === 0) return null;
+  const isCollapsed = (text: Localized) => !caveats.includes(text) && !explanations.includes(text);
+  const hasMore = grounds.length > visibleCount || [...unknown, ...remarks].some(isCollapsed) || traceHash !== "";
+  if (!hasMore && grounds.length + caveats.length + explanations.length === 0) return null;
   return (
     <div class="because">
       <dt>
@@ -140,14 +141,14 @@ function Grounds({ story, answer }: { story: Story; answer: Answer }) {
         )}
       </dt>
       <dd>
-        {told.slice(0, count)}
-        <div hidden={!isOpen}>{told.slice(count)}</div>
-        {steps.length > 0 && <p>{filled(lookUp("page", "rests-on") ?? "", () => inList(steps))}</p>}
-        {lines(remarked, "")}
-        {lines(doubts, "unknown")}
+        {groundParagraphs.slice(0, visibleCount)}
+        <div hidden={!isOpen}>{groundParagraphs.slice(visibleCount)}</div>
+        {steps.length > 0 && <p>{fillTemplate(lookUp("page", "rests-on") ?? "", () => withSeparators(steps))}</p>}
+        {renderParagraphs(explanations, "")}
+        {renderParagraphs(caveats, "unknown")}
         <div hidden={!isOpen}>
-          {lines(unknown.filter(isFolded), "unknown")}
-          {lines(remarks.filter(isFolded), "remark")}
+          {renderParagraphs(unknown.filter(isCollapsed), "unknown")}
+          {renderParagraphs(remarks.filter(isCollapsed), "remark")}
           {traceHash && (
             <p class="remark">
               {say("trace-hash")} <code>{traceHash}</code>
@@ -161,30 +162,30 @@ function Grounds({ story, answer }: { story: Story; answer: Answer }) {
 
 /** The switches that decide the answer. A click turns one off. */
 function ButFor({ story }: { story: Story }) {
-  const { now, hintFailure } = story;
+  const { latest: now, hintFailure } = story;
   if (!now || !story.isAnswered) return null;
   const { switches } = now.answer;
   const causes = switches.flatMap((id) => {
     const hint = story.hint(id);
-    return hint?.finding === "decides" && rowOf(now, id)?.state === "on" ? [{ id, ...hint }] : [];
+    return hint?.finding === "decides" && findRow(now, id)?.state === "on" ? [{ id, ...hint }] : [];
   });
-  const done = switches.filter((id) => story.hint(id)).length;
-  if (causes.length === 0 && done === switches.length) return null;
+  const testedCount = switches.filter((id) => story.hint(id)).length;
+  if (causes.length === 0 && testedCount === switches.length) return null;
   const turnOff = (id: string) => {
-    story.throwSwitch(id);
+    story.toggleSwitch(id);
     focus("#answer");
   };
   return (
     <Labelled label={say("but-for")} name="but-for">
-      {causes.slice(0, MOST_CAUSES).map(({ id, name, then }) => (
+      {causes.slice(0, MAX_CAUSES).map(({ id, name, then }) => (
         <button key={id} class="link" title={say("switch-off")} onClick={() => turnOff(id)}>
-          <b>{inStoryWords(story, local(name))}</b>
-          {local(then)}
+          <b>{replaceIdsByNames(story, localise(name))}</b>
+          {localise(then)}
         </button>
       ))}
-      {done < switches.length && (
+      {testedCount < switches.length && (
         <p class="remark trying">
-          {say(hintFailure ? "hints-failed" : "hints-played", { done, total: switches.length })}
+          {say(hintFailure ? "hints-failed" : "hints-played", { done: testedCount, total: switches.length })}
         </p>
       )}
     </Labelled>
@@ -192,33 +193,33 @@ function ButFor({ story }: { story: Story }) {
 }
 
 /** The further questions of the story, and the facts of advice or of a comparison. */
-function Rest({ answer: { questions, facts, basis } }: { answer: Answer }) {
+function FurtherAnswers({ answer: { questions, facts, basis } }: { answer: Answer }) {
   return (
     <>
       {questions.length > 1 && (
         <Labelled label={say("also-asked")} name="also">
           {questions.slice(1).map(({ question, answer }, i) => (
             <p key={i}>
-              {local(question)} <b>{answer.map(local).join(" ")}</b>
+              {localise(question)} <b>{answer.map(localise).join(" ")}</b>
             </p>
           ))}
         </Labelled>
       )}
-      {facts.map(([label, said]) => (
-        <Labelled key={label.en} label={local(label)}>
-          {local(said)}
+      {facts.map(([label, value]) => (
+        <Labelled key={label.en} label={localise(label)}>
+          {localise(value)}
         </Labelled>
       ))}
-      {basis && <Labelled label={say("basis")}>{local(basis)}</Labelled>}
+      {basis && <Labelled label={say("basis")}>{localise(basis)}</Labelled>}
     </>
   );
 }
 
 /** On a phone, the answer stays at the top once it has scrolled away, so that a switch shows its effect. */
-export function Head({ story }: { story: Story }) {
+export function StickyAnswer({ story }: { story: Story }) {
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    const look = () => {
+    const updateVisibility = () => {
       const picture = document.querySelector("#picture:not([hidden])")?.getBoundingClientRect();
       const end = picture
         ? picture.top + playhead.barsPx
@@ -226,17 +227,22 @@ export function Head({ story }: { story: Story }) {
       setShown(matchMedia("(max-width: 58rem)").matches && (end ?? Infinity) < 120);
     };
     const listening = new AbortController();
-    for (const name of ["scroll", "resize"]) addEventListener(name, look, { signal: listening.signal, passive: true });
+    for (const name of ["scroll", "resize"])
+      addEventListener(name, updateVisibility, { signal: listening.signal, passive: true });
     return () => listening.abort();
   }, []);
-  const { now, before } = story;
+  const { latest: now, before } = story;
   if (!isShown || !now) return null;
-  const [asked] = now.answer.questions;
+  const [question] = now.answer.questions;
   return (
     <div class="head" aria-hidden="true" onClick={() => scrollTo(0, 0)}>
       <small>
-        {asked && local(asked.question)}{" "}
-        {story.isAnswered ? before && <Before now={now.answer} before={before.answer} /> : <b>{statusOf(story)}</b>}
+        {question && localise(question.question)}{" "}
+        {story.isAnswered ? (
+          before && <EarlierAnswer now={now.answer} before={before.answer} />
+        ) : (
+          <b>{describeStatus(story)}</b>
+        )}
       </small>
       <div class="now">
         <Headline story={story} answer={now.answer} isBrief />
@@ -251,12 +257,14 @@ function showProblem(): void {
   document.querySelector(".work .problem")?.scrollIntoView({ block: "nearest" });
 }
 
-function statusOf({ work, failure, problems, isAnswered, isNeeds }: Story): string {
+function describeStatus({ work, failure, problems, isAnswered, isNeeds }: Story): string {
   if (isAnswered) return "";
   if (work === "starting") return say("starting");
   if (work && isNeeds && work.done > 0) return adviceProgress(work);
   if (work) return work.total > 0 ? say("progress", { done: work.done, total: work.total }) : say("working");
-  return failure ? whyNoResult(failure) : problems.length > 0 ? say("mend") : isNeeds ? "" : say("working");
+  if (failure) return explainNoResult(failure);
+  if (problems.length > 0) return say("mend");
+  return isNeeds ? "" : say("working");
 }
 
 export function Status({ story }: { story: Story }) {
@@ -264,12 +272,12 @@ export function Status({ story }: { story: Story }) {
   const isRunning = work && work !== "starting" && !story.isAnswered;
   return (
     <div class={failure || problems.length > 0 ? "status wrong" : "status"}>
-      <span role="status">{statusOf(story)}</span>
+      <span role="status">{describeStatus(story)}</span>
       {isRunning && work.total > 0 && !story.isNeeds && (
         <progress value={work.done} max={work.total} aria-label={say("working")} />
       )}
       {(isRunning || (failure && !story.isNeeds)) && (
-        <button class="link" onClick={isRunning ? python.stop : story.ask}>
+        <button class="link" onClick={isRunning ? python.stop : story.requestRun}>
           {say(isRunning ? "stop" : "again")}
         </button>
       )}

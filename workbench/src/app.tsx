@@ -3,8 +3,8 @@ import { render } from "preact";
 
 import { Certificate } from "./certificate";
 import { Modal } from "./dialog";
-import { titleOf } from "./editor";
-import { take } from "./files";
+import { getTitle } from "./editor";
+import { openFiles } from "./files";
 import { Front, FrontTools } from "./front";
 import { python } from "./python";
 import { Question, Tools } from "./question";
@@ -14,14 +14,14 @@ import { site } from "./site";
 import { Start } from "./start";
 import { store } from "./storage";
 import type { Role } from "./verification";
-import { local, lookUp, say } from "./words";
+import { localise, lookUp, say } from "./words";
 
 const PAGES = { front: Front, start: Start, certificate: Certificate };
 
 function App() {
   const { story, note, dialog, language, page } = screen;
   const Page = PAGES[page];
-  const choose = (code: string) => {
+  const chooseLanguage = (code: string) => {
     store("language", code);
     update({ language: code, note: "" });
   };
@@ -36,7 +36,7 @@ function App() {
         {Object.keys(site.words)
           .filter((code) => code !== language)
           .map((code, i) => (
-            <button key={i} class="quiet" lang={lookUp("language", "tag", code)} onClick={() => choose(code)}>
+            <button key={i} class="quiet" lang={lookUp("language", "tag", code)} onClick={() => chooseLanguage(code)}>
               {lookUp("language", "name", code)}
             </button>
           ))}
@@ -55,7 +55,7 @@ function App() {
   );
 }
 
-/** Outside a text field, which has its own, the usual keys undo and redo. */
+/** Undo and redo with the usual keys, except in a text field, which has its own history. */
 function onKey(event: KeyboardEvent): void {
   const { story, dialog } = screen;
   const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLTextAreaElement;
@@ -68,33 +68,35 @@ function onKey(event: KeyboardEvent): void {
 }
 
 const root = document.body.appendChild(document.createElement("div"));
-const crash = document.createElement("p");
-crash.className = "note crash";
-crash.setAttribute("role", "alert");
+const crashNote = document.createElement("p");
+crashNote.className = "note crash";
+crashNote.setAttribute("role", "alert");
 
-/** After an error of the page itself, nothing on it can be trusted. This is said without Preact, which may be stuck. */
-function fail(error: unknown): void {
-  crash.textContent = say("page-failed", { cause: String(error) });
-  root.before(crash);
+/** Report an error of the page itself, after which nothing on it can be trusted. Avoids Preact, which may be stuck. */
+function showCrash(error: unknown): void {
+  crashNote.textContent = say("page-failed", { cause: String(error) });
+  root.before(crashNote);
 }
 
 screen.draw = () => {
   document.documentElement.lang = lookUp("language", "tag") ?? screen.language;
   try {
-    document.title = `${screen.story ? local(titleOf(screen.story)) : say(`title-${screen.page}`)} · ipchain`;
+    document.title = `${screen.story ? localise(getTitle(screen.story)) : say(`title-${screen.page}`)} · ipchain`;
     render(<App />, root);
   } catch (error) {
-    fail(error);
+    showCrash(error);
     console.error(error);
   }
 };
-// An event without an error, such as that of a resize observer, is a mere notice. A story names its own damaged file.
+// An event without an error, such as a resize observer's, is only a notice. A story reports its own damaged file.
 const STORIES = new URL("stories/", location.href).href;
-addEventListener("error", ({ error, filename }) => Boolean(error) && !filename.startsWith(STORIES) && fail(error));
-addEventListener("unhandledrejection", ({ reason }) => fail(reason));
+addEventListener("error", ({ error, filename }) => {
+  if (error && !filename.startsWith(STORIES)) showCrash(error);
+});
+addEventListener("unhandledrejection", ({ reason }) => showCrash(reason));
 addEventListener("hashchange", () => {
-  if (crash.isConnected) render(null, root);
-  crash.remove();
+  if (crashNote.isConnected) render(null, root);
+  crashNote.remove();
   void route();
 });
 addEventListener("keydown", onKey);
@@ -104,7 +106,7 @@ addEventListener("drop", (event) => {
   event.preventDefault();
   const zone = event.target instanceof Element ? event.target.closest<HTMLElement>("[data-role]") : null;
   const files = [...event.dataTransfer.files];
-  void take(files, files.length === 1 ? (zone?.dataset.role as Role | undefined) : undefined);
+  void openFiles(files, files.length === 1 ? (zone?.dataset.role as Role | undefined) : undefined);
 });
 document.querySelector(".fallback")?.remove();
 void route();

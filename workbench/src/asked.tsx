@@ -1,159 +1,187 @@
-// The first question of a story as a sentence with slots. A kind without a sentence shows the words of its run.
-import { moveStory, withOffice } from "./changes";
+// The story's first question as a sentence with editable slots. A kind without a template shows the run's wording.
+import { replaceOffice, withOffice } from "./changes";
 import { OfficeSlot } from "./country";
-import { titleOf } from "./editor";
-import { Pick } from "./dialog";
-import { rowOf } from "./lines";
-import { firstValue, inStoryWords, needsMember, officeName, optionsOf, wordOf } from "./options";
-import { quantityOf, shownQuantity } from "./quantities";
-import { More } from "./rows";
+import { getTitle } from "./editor";
+import { ChoiceButton } from "./dialog";
+import { findRow } from "./lines";
+import { chooseInitialValue, replaceIdsByNames, needsMember, officeName, listOptions, findVerb } from "./options";
+import { parseQuantity, formatQuantity } from "./quantities";
+import { MoreButton } from "./rows";
 import { screen } from "./screen";
 import { type Key, site } from "./site";
-import { Field, filled, Select } from "./slots";
+import { Field, fillTemplate, Select } from "./slots";
 import type { Story } from "./story";
-import { asMapping, asText, entries, get, idOf, isMapping, isSame, own, type Path, put } from "./text";
-import { keyLabel, langOf, local, lookUp, notation, say } from "./words";
+import { asMapping, asText, entries, get, getEntryId, isMapping, isSame, getOwn, type Path, put } from "./text";
+import { keyLabel, langOf, localise, lookUp, notation, say } from "./words";
 
-interface Written {
+interface EditableQuestion {
   kind: Key;
   slots: Record<string, string>;
 }
 
 /** The acts that have a legal effect to ask about. */
-const BINDING = ["assign", "license", "pledge", "extend"];
+const VERBS_WITH_LEGAL_EFFECT = ["assign", "license", "pledge", "extend"];
 
-export function Asked({ story }: { story: Story }) {
-  const asked = story.now?.answer.questions[0];
-  const written = story.isNeeds ? undefined : questionOf(story);
-  const sentence = asked?.question ?? titleOf(story);
-  if (!written || screen.tab === "page") {
+export function QuestionHeading({ story }: { story: Story }) {
+  const answered = story.latest?.answer.questions[0];
+  const question = story.isNeeds ? undefined : findQuestion(story);
+  const sentence = answered?.question ?? getTitle(story);
+  if (!question || screen.tab === "page") {
     return (
       <div class="ask">
         <h1 tabIndex={-1} lang={langOf(sentence)}>
-          {local(sentence)}
+          {localise(sentence)}
         </h1>
       </div>
     );
   }
-  const template = templateOf(story, written);
-  const subject = slotsOf(written.kind).find(({ key }) => written.slots[key]);
-  const canPick = subject && optionsOf(story, subject.shape);
+  const template = findTemplate(story, question);
+  const subject = listSlots(question.kind).find(({ key }) => question.slots[key]);
+  const canPick = subject && listOptions(story, subject.shape);
   return (
     <div class="ask">
       <h1 tabIndex={-1}>
         {template ? (
-          filled(template, (name) => <AskedSlot story={story} written={written} name={name} />)
+          fillTemplate(template, (name) => <QuestionSlot story={story} written={question} name={name} />)
         ) : canPick ? (
-          <AskedSlot story={story} written={written} name={subject.key} shown={local(sentence)} />
+          <QuestionSlot story={story} written={question} name={subject.key} shown={localise(sentence)} />
         ) : (
-          local(sentence)
+          localise(sentence)
         )}
       </h1>
-      <More on={say("the-question")} Body={() => <Kinds story={story} />} />
+      <MoreButton on={say("the-question")} Body={() => <QuestionKindMenu story={story} />} />
     </div>
   );
 }
 
-function kinds(): Key[] {
+function listQuestionKinds(): Key[] {
   const shape = site.scenario.find(({ key }) => key === "ask")?.shape;
   return (shape?.is === "either" ? shape.forms : []).flatMap((form) => (form.is === "choice" ? form.words : []));
 }
 
-const slotsOf = ({ shape }: Key) =>
+const listSlots = ({ shape }: Key) =>
   (shape.is === "either" ? shape.forms : [shape]).flatMap((form) => (form.is === "group" ? form.keys : []));
 
-const pathOf = ({ data }: Story): Path => (Array.isArray(data?.ask) ? ["ask", 0] : ["ask"]);
+const getQuestionPath = ({ data }: Story): Path => (Array.isArray(data?.ask) ? ["ask", 0] : ["ask"]);
 
-/** What the run answered, since the text may ask nothing, or something that the story lacks. Until then, the text's. */
-function questionOf(story: Story): Written | undefined {
-  const asked = story.now?.answer.questions[0];
-  const question = asMapping(get(story.data, pathOf(story)));
-  const isPlayed = asked && isSame(story.data?.ask, story.now?.data?.ask);
-  const kind = kinds().find(({ key }) => (isPlayed ? key === asked.kind : Object.hasOwn(question, key)));
+/** The question that the latest run answered (the text may ask none); until there is such a run, the text's own. */
+function findQuestion(story: Story): EditableQuestion | undefined {
+  const answered = story.latest?.answer.questions[0];
+  const question = asMapping(get(story.data, getQuestionPath(story)));
+  const isRunCurrent = answered && isSame(story.data?.ask, story.latest?.data?.ask);
+  const kind = listQuestionKinds().find(({ key }) =>
+    isRunCurrent ? key === answered.kind : Object.hasOwn(question, key),
+  );
   if (!kind || !story.data) return undefined;
-  if (isPlayed) return { kind, slots: asked.slots };
+  if (isRunCurrent) return { kind, slots: answered.slots };
   const value = question[kind.key];
-  const slots = isMapping(value) ? value : { [slotsOf(kind)[0]?.key ?? ""]: value };
-  return { kind, slots: Object.fromEntries(Object.entries(slots).map(([key, one]) => [key, asText(one)])) };
+  const slots = isMapping(value) ? value : { [listSlots(kind)[0]?.key ?? ""]: value };
+  return { kind, slots: Object.fromEntries(Object.entries(slots).map(([key, slot]) => [key, asText(slot)])) };
 }
 
-/** `kind.verb` is the sentence for a step with that verb. */
-function templateOf(story: Story, { kind, slots }: Written): string | undefined {
-  const step = entries(story.data, "steps").find((one, i) => idOf("steps", one, i) === slots.of);
-  const verb = step && wordOf("steps", step)?.key;
+/** The sentence template for a question. The key `kind.verb` is preferred if it asks about a step with that verb. */
+function findTemplate(story: Story, { kind, slots }: EditableQuestion): string | undefined {
+  const step = entries(story.data, "steps").find((candidate, i) => getEntryId("steps", candidate, i) === slots.of);
+  const verb = step && findVerb("steps", step)?.key;
   return lookUp("sentences", `ask.${kind.key}.${verb}`) ?? lookUp("sentences", `ask.${kind.key}`);
 }
 
-function AskedSlot({ story, written, name, shown }: { story: Story; written: Written; name: string; shown?: string }) {
+function QuestionSlot({
+  story,
+  written,
+  name,
+  shown,
+}: {
+  story: Story;
+  written: EditableQuestion;
+  name: string;
+  shown?: string;
+}) {
   const { kind, slots } = written;
-  const key = slotsOf(kind).find((one) => one.key === name);
+  const key = listSlots(kind).find((slot) => slot.key === name);
   if (!key) return null;
   const value = slots[name] ?? "";
   const label = say("asked-slot", { what: keyLabel(name, "ask") });
   const pick = (picked: string, text = story.text) => {
-    const now = Object.fromEntries(Object.entries({ ...slots, [name]: picked }).filter(([, one]) => one));
-    const question = asMapping(get(story.data, pathOf(story)));
+    const newSlots = Object.fromEntries(
+      Object.entries({ ...slots, [name]: picked }).filter(([, slotValue]) => slotValue),
+    );
+    const question = asMapping(get(story.data, getQuestionPath(story)));
     const isWritten = Object.hasOwn(question, kind.key);
     story.edit(
-      isWritten ? put(text, [...pathOf(story), kind.key], now) : put(text, pathOf(story), { [kind.key]: now }),
+      isWritten
+        ? put(text, [...getQuestionPath(story), kind.key], newSlots)
+        : put(text, getQuestionPath(story), { [kind.key]: newSlots }),
     );
   };
-  const right = story.now?.answer.rights.find(({ id }) => id === slots.right);
+  const right = story.latest?.answer.rights.find(({ id }) => id === slots.right);
   const origin = kind.key === "ranks_from" && name === "at_office" && right && officeName(story.data, right.office);
-  const empty = origin || say(`any-${name}`);
-  const offered = optionsOf(story, key.shape, verbsOf(kind))?.map((option) => {
-    const row = key.shape.is === "scalar" && key.shape.kind === "step" && rowOf(story.now, option.value);
-    return row ? { ...option, label: inStoryWords(story, local(row.name)) } : option;
+  const placeholder = origin || say(`any-${name}`);
+  const offered = listOptions(story, key.shape, listAllowedVerbs(kind))?.map((option) => {
+    const row = key.shape.is === "scalar" && key.shape.kind === "step" && findRow(story.latest, option.value);
+    return row ? { ...option, label: replaceIdsByNames(story, localise(row.name)) } : option;
   });
   if (!offered) {
-    const done = (typed: string) => pick(quantityOf(typed, notation()));
+    const onDone = (typed: string) => pick(parseQuantity(typed, notation()));
     return (
       <Field
         label={label}
-        value={shownQuantity(value, notation())}
-        empty={empty}
+        value={formatQuantity(value, notation())}
+        empty={placeholder}
         example={say("when-asked")}
-        onDone={done}
+        onDone={onDone}
       />
     );
   }
-  const options = key.required || shown ? offered : [{ value: "", label: empty }, ...offered];
+  const options = key.required || shown ? offered : [{ value: "", label: placeholder }, ...offered];
   if (needsMember(key.shape) && !shown) {
-    // An office that only joined would have nothing to answer, so it takes the place of the one that is asked.
-    const asked = value || (origin ? right.office : "");
-    const canMove = own(site.offices, asked) !== undefined;
+    // An office that merely joined would have nothing to answer, so it replaces the one that is asked about.
+    const currentOffice = value || (origin ? right.office : "");
+    const canMove = getOwn(site.offices, currentOffice) !== undefined;
     const onPick = (code: string) => {
       if (options.some((option) => option.value === code)) pick(code);
-      else if (canMove) moveStory(story, asked, code);
+      else if (canMove) replaceOffice(story, currentOffice, code);
       else pick(code, withOffice(story, code));
     };
-    const about = canMove ? say("office-replaces", { office: officeName(story.data, asked) }) : say("office-joins");
-    return <OfficeSlot {...{ label, options, about, onPick }} shown={value ? officeName(story.data, value) : empty} />;
+    const about = canMove
+      ? say("office-replaces", { office: officeName(story.data, currentOffice) })
+      : say("office-joins");
+    return (
+      <OfficeSlot {...{ label, options, about, onPick }} shown={value ? officeName(story.data, value) : placeholder} />
+    );
   }
   const words = name === "right" && kind.key === "ranks_from" && right?.words;
   return <Select label={label} value={value} options={options} shown={shown ?? (words || undefined)} onPick={pick} />;
 }
 
-const verbsOf = ({ key }: Key) =>
-  key === "legal_effect" ? BINDING : key === "decision" || key === "power" ? ["propose"] : [];
+/** The verbs that the step in a question of this kind may have; empty for any. */
+function listAllowedVerbs({ key }: Key): string[] {
+  if (key === "legal_effect") return VERBS_WITH_LEGAL_EFFECT;
+  return key === "decision" || key === "power" ? ["propose"] : [];
+}
 
 /** The kinds of question that this story has a subject for. The chosen one takes the place of the first question. */
-function Kinds({ story }: { story: Story }) {
-  const now = questionOf(story)?.slots ?? {};
-  const secret = entries(story.data, "steps").map((step, i) =>
-    step.confidential || step.deposit ? idOf("steps", step, i) : "",
+function QuestionKindMenu({ story }: { story: Story }) {
+  const currentSlots = findQuestion(story)?.slots ?? {};
+  const confidentialSteps = entries(story.data, "steps").map((step, i) =>
+    step.confidential || step.deposit ? getEntryId("steps", step, i) : "",
   );
   const subjectOf = (kind: Key, key: Key) =>
     kind.key === "confidential"
-      ? secret.findLast(Boolean)
-      : (key.key === "right" && now.right) || asText(firstValue(story, { ...key, verbs: verbsOf(kind) }));
+      ? confidentialSteps.findLast(Boolean)
+      : (key.key === "right" && currentSlots.right) ||
+        asText(chooseInitialValue(story, { ...key, verbs: listAllowedVerbs(kind) }));
   return (
     <div class="choices">
-      {kinds().map((kind) => {
-        const [key] = slotsOf(kind);
+      {listQuestionKinds().map((kind) => {
+        const [key] = listSlots(kind);
         const subject = key && subjectOf(kind, key);
-        const pick = () => story.edit(put(story.text, pathOf(story), { [kind.key]: subject }));
-        return subject && <Pick key={kind.key} name={kind.meaning[screen.language] ?? kind.meaning.en} onPick={pick} />;
+        const pick = () => story.edit(put(story.text, getQuestionPath(story), { [kind.key]: subject }));
+        return (
+          subject && (
+            <ChoiceButton key={kind.key} name={kind.meaning[screen.language] ?? kind.meaning.en} onPick={pick} />
+          )
+        );
       })}
     </div>
   );

@@ -2,9 +2,9 @@
 import { FileButton, save } from "./files";
 import { fragmentOf } from "./link";
 import { NoResult } from "./python";
-import { shipped, site, type Verification } from "./site";
+import { findShipped, site, type Verification } from "./site";
 import { check, ROLES, verify } from "./verification";
-import { local, say, whyNoResult } from "./words";
+import { localise, say, explainNoResult } from "./words";
 
 const EXAMPLES = ["example", "forged"] as const;
 const STORY = "goods-at-customs";
@@ -23,7 +23,7 @@ function tryOut(example: (typeof EXAMPLES)[number]): void {
 export function Certificate() {
   const { given, result } = check;
   const example = given.get("certificate")?.example;
-  const story = shipped(STORY);
+  const story = findShipped(STORY);
   return (
     <main class="certificate">
       <h1 tabIndex={-1}>{say("title-certificate")}</h1>
@@ -50,9 +50,9 @@ export function Certificate() {
         })}
       </div>
       <p class="tools">
-        {EXAMPLES.map((one) => (
-          <button key={one} aria-pressed={one === example} onClick={() => tryOut(one)}>
-            {say(`try-${one}`)}
+        {EXAMPLES.map((candidate) => (
+          <button key={candidate} aria-pressed={candidate === example} onClick={() => tryOut(candidate)}>
+            {say(`try-${candidate}`)}
           </button>
         ))}
       </p>
@@ -60,7 +60,7 @@ export function Certificate() {
         {example && <p class="none">{say(`about-${example}`)}</p>}
         {result instanceof NoResult ? (
           <p class="status wrong">
-            {whyNoResult(result)}
+            {explainNoResult(result)}
             <button class="quiet" onClick={() => void verify(given)}>
               {say("check-again")}
             </button>
@@ -73,7 +73,7 @@ export function Certificate() {
       </div>
       {story && (
         <p class="further">
-          {say("certificate-story")} <a href={fragmentOf(STORY)}>{local(story.answer.title)}</a>
+          {say("certificate-story")} <a href={fragmentOf(STORY)}>{localise(story.answer.title)}</a>
         </p>
       )}
     </main>
@@ -85,13 +85,13 @@ function Verdict({ verdict, headline, sections }: Verification) {
   return (
     <section class="verdict" data-verdict={verdict}>
       <h2 class={tone}>
-        {sign} {local(headline)}
+        {sign} {localise(headline)}
       </h2>
       {sections.map(([heading, sentences], i) => (
         <div key={i}>
-          <h3>{local(heading)}</h3>
+          <h3>{localise(heading)}</h3>
           {sentences.map((sentence, j) => (
-            <p key={j}>{local(sentence)}</p>
+            <p key={j}>{localise(sentence)}</p>
           ))}
         </div>
       ))}

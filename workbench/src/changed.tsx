@@ -1,29 +1,29 @@
-// What changed: the user's edits in words, the earlier answer, and the way back.
+// The panel "What changed": the user's edits in words, the earlier answer, and the buttons to undo.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import { isHidden } from "./days";
-import { ask } from "./dialog";
-import { type EventLine, eventsOf, gistOf, rowOf } from "./lines";
-import { inStoryWords, wordOf } from "./options";
+import { isHiddenJump } from "./days";
+import { openDialog } from "./dialog";
+import { type EventLine, listEventLines, withoutId, findRow } from "./lines";
+import { replaceIdsByNames, findVerb } from "./options";
 import { asNoResult, NoResult } from "./python";
 import { focus } from "./screen";
-import { labelOf } from "./settings";
+import { formatPathLabel } from "./settings";
 import type { Answer, Differences } from "./site";
-import { filled } from "./slots";
+import { fillTemplate } from "./slots";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
 import { entries, get, isSame, switchedOff } from "./text";
-import { inList, local, lookUp, nameOf, say, whyNoResult } from "./words";
+import { withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
 
-/** Of more edits of one kind, the rest are counted. */
-const MOST_NAMED = 3;
+/** Further edits of one kind are only counted. */
+const MAX_NAMED_EDITS = 3;
 
 export function WhatChanged({ story }: { story: Story }) {
-  const { pinned, now, before } = story;
-  if (pinned ? pinned.text === story.text : story.earlier.length === 0) return null;
-  const leaving = (then: () => void) => () => {
-    then();
+  const { pinned, latest: now, before } = story;
+  if (pinned ? pinned.text === story.text : story.undoStack.length === 0) return null;
+  const refocusAfter = (action: () => void) => () => {
+    action();
     if (!document.querySelector(".what-changed")) focus("h1");
   };
   return (
@@ -31,23 +31,25 @@ export function WhatChanged({ story }: { story: Story }) {
       <dt>{say("what-changed")}</dt>
       <dd>
         {pinned && <Edits story={story} pinned={pinned} />}
-        {story.isAnswered && now && before && <Before now={now.answer} before={before.answer} />}
+        {story.isAnswered && now && before && <EarlierAnswer now={now.answer} before={before.answer} />}
         <span class="actions">
           {story.isAnswered && now && pinned && now.answer.traceHash && (
             <button
               class="link"
-              onClick={() => ask(say("other-answers"), () => <Others story={story} now={now} earlier={pinned} />)}
+              onClick={() =>
+                openDialog(say("other-answers"), () => <OtherAnswers story={story} now={now} earlier={pinned} />)
+              }
             >
               {say("other-answers")}
             </button>
           )}
-          {story.original && story.earlier.length > 1 && (
-            <button class="link" onClick={leaving(() => story.discard())}>
+          {story.original && story.undoStack.length > 1 && (
+            <button class="link" onClick={refocusAfter(() => story.discard())}>
               {say("discard")}
             </button>
           )}
-          {story.earlier.length > 0 && (
-            <button class="link" onClick={leaving(story.undo)}>
+          {story.undoStack.length > 0 && (
+            <button class="link" onClick={refocusAfter(story.undo)}>
               {say("undo")}
             </button>
           )}
@@ -57,20 +59,22 @@ export function WhatChanged({ story }: { story: Story }) {
   );
 }
 
-/** The earlier answer, in as few words as differ from the present one. */
-export function Before({ now, before }: { now: Answer; before: Answer }) {
-  const forms = ({ sentences, questions: [first] }: Answer) =>
-    [first?.short, ...(first?.answer ?? []), ...sentences].map((one) => (one ? local(one) : ""));
-  const [is, was] = [forms(now), forms(before)];
-  const [first, earlier] = [now.questions[0], before.questions[0]];
-  // Equal values may differ in wording, such as in a time of waiting.
-  const isEqual = first?.value ? first.value === earlier?.value : isSame(is, was);
-  const differing = was.find((one, i) => one && one !== is[i]);
+/** The earlier answer, in its shortest form that differs from the current one. */
+export function EarlierAnswer({ now, before }: { now: Answer; before: Answer }) {
+  const listForms = ({ sentences, questions: [first] }: Answer) =>
+    [first?.short, ...(first?.answer ?? []), ...sentences].map((text) => (text ? localise(text) : ""));
+  const currentForms = listForms(now);
+  const earlierForms = listForms(before);
+  const [first] = now.questions;
+  const [earlier] = before.questions;
+  // Equal values may differ in wording, such as in a waiting time.
+  const isEqual = first?.value ? first.value === earlier?.value : isSame(currentForms, earlierForms);
+  const differing = earlierForms.find((form, i) => form && form !== currentForms[i]);
   if (isEqual || !differing)
     return <span class="before">{say(isSame(now.sentences, before.sentences) ? "same" : "same-but")}</span>;
   return (
     <span class="before">
-      {filled(lookUp("page", "before") ?? "", () => (
+      {fillTemplate(lookUp("page", "before") ?? "", () => (
         <b>{differing.replace(/[.。]$/, "")}</b>
       ))}
       {first && !isSame(now.basis, before.basis) && ` ${say("other-seeds")}`}
@@ -79,78 +83,87 @@ export function Before({ now, before }: { now: Answer; before: Answer }) {
 }
 
 function Edits({ story, pinned }: { story: Story; pinned: Run }) {
-  const { data, now } = story;
-  const [is, was] = [eventsOf(story, now), eventsOf(pinned, pinned)];
-  const twin = (line: EventLine, lines: EventLine[]) => lines.find(({ id }) => id === line.id);
-  const event = (line: EventLine) => (
+  const { data, latest: now } = story;
+  const currentLines = listEventLines(story, now);
+  const pinnedLines = listEventLines(pinned, pinned);
+  const findCounterpart = (line: EventLine, lines: EventLine[]) => lines.find(({ id }) => id === line.id);
+  const renderEvent = (line: EventLine) => (
     <>
       {line.row
-        ? inStoryWords(story, local(line.row.name), is.includes(line) ? data : pinned.data)
-        : nameOf(wordOf(line.list, line.value)?.key ?? "").toLowerCase()}
-      {is.includes(line) && <Numeral line={line} />}
+        ? replaceIdsByNames(story, localise(line.row.name), currentLines.includes(line) ? data : pinned.data)
+        : getVerbName(findVerb(line.list, line.value)?.key ?? "").toLowerCase()}
+      {currentLines.includes(line) && <Numeral line={line} />}
     </>
   );
-  const switches = (one: string[], other: string[]) =>
-    one
-      .filter((id) => !other.includes(id))
+  const renderSwitchesOnlyIn = (ids: string[], otherIds: string[]) =>
+    ids
+      .filter((id) => !otherIds.includes(id))
       .flatMap((id): ComponentChildren[] => {
-        const [line, row] = [is.find((line) => line.id === id), rowOf(now, id) ?? rowOf(pinned, id)];
-        return line ? [event(line)] : was.some((line) => line.id === id) ? [] : [row ? local(row.name) : id];
+        const line = currentLines.find((candidate) => candidate.id === id);
+        if (line) return [renderEvent(line)];
+        const isRemovedEvent = pinnedLines.some((candidate) => candidate.id === id);
+        if (isRemovedEvent) return [];
+        const row = findRow(now, id) ?? findRow(pinned, id);
+        return [row ? localise(row.name) : id];
       });
   const withJump = (line: EventLine, { data }: Pick<Run, "data">) => {
     const all = entries(data, line.list);
-    return [gistOf(line), isHidden(all, line.i - 1) && all[line.i - 1]?.jump];
+    return [withoutId(line), isHiddenJump(all, line.i - 1) && all[line.i - 1]?.jump];
   };
   const isChanged = (line: EventLine) => {
-    const earlier = twin(line, was);
+    const earlier = findCounterpart(line, pinnedLines);
     return earlier && !isSame(withJump(earlier, pinned), withJump(line, story));
   };
-  const order = (lines: EventLine[], others: EventLine[]) =>
+  const listCommonSteps = (lines: EventLine[], others: EventLine[]) =>
     lines
-      .filter((line) => line.list === "steps" && twin(line, others))
-      .sort((one, other) => one.i - other.i)
+      .filter((line) => line.list === "steps" && findCounterpart(line, others))
+      .sort((first, second) => first.i - second.i)
       .map(({ id }) => id);
-  const isAskedAnew = story.isAnswered && story.before !== pinned;
-  const keys = Object.keys({ ...pinned.data, ...data }).filter(
+  const isQuestionChanged = story.isAnswered && story.before !== pinned;
+  const changedKeys = Object.keys({ ...pinned.data, ...data }).filter(
     (key) =>
       !["steps", "faults", "switched_off", "ask"].includes(key) && !isSame(get(data, [key]), get(pinned.data, [key])),
   );
   const edits: Record<string, ComponentChildren[]> = {
-    "you-switched-off": switches(switchedOff(data), switchedOff(pinned.data)),
-    "you-switched-on": switches(switchedOff(pinned.data), switchedOff(data)),
-    "you-added": is.filter((line) => !twin(line, was)).map(event),
-    "you-removed": was.filter((line) => !twin(line, is)).map(event),
+    "you-switched-off": renderSwitchesOnlyIn(switchedOff(data), switchedOff(pinned.data)),
+    "you-switched-on": renderSwitchesOnlyIn(switchedOff(pinned.data), switchedOff(data)),
+    "you-added": currentLines.filter((line) => !findCounterpart(line, pinnedLines)).map(renderEvent),
+    "you-removed": pinnedLines.filter((line) => !findCounterpart(line, currentLines)).map(renderEvent),
     "you-changed": [
-      ...(isAskedAnew ? [say("the-question")] : []),
-      ...is.filter(isChanged).map(event),
-      ...(isSame(order(is, was), order(was, is)) ? [] : [say("the-order")]),
-      ...keys.map((key) => say("label", { text: labelOf([key]) })),
+      ...(isQuestionChanged ? [say("the-question")] : []),
+      ...currentLines.filter(isChanged).map(renderEvent),
+      ...(isSame(listCommonSteps(currentLines, pinnedLines), listCommonSteps(pinnedLines, currentLines))
+        ? []
+        : [say("the-order")]),
+      ...changedKeys.map((key) => say("label", { text: formatPathLabel([key]) })),
     ],
   };
-  const made = data && pinned.data ? Object.entries(edits).filter(([, what]) => what.length > 0) : [];
-  const few = (what: ComponentChildren[]) =>
-    what.length > MOST_NAMED + 1
-      ? [...what.slice(0, MOST_NAMED), say("and-more", { count: what.length - MOST_NAMED })]
-      : what;
-  return (made.length > 0 ? made : [["you-changed", [say("the-text")]] as [string, ComponentChildren[]]]).map(
-    ([key, what]) => <span key={key}>{filled(lookUp("page", key) ?? "", () => inList(few(what)))} </span>,
-  );
+  const editsByKind = data && pinned.data ? Object.entries(edits).filter(([, items]) => items.length > 0) : [];
+  if (editsByKind.length === 0) editsByKind.push(["you-changed", [say("the-text")]]);
+  const abridge = (items: ComponentChildren[]) =>
+    items.length > MAX_NAMED_EDITS + 1
+      ? [...items.slice(0, MAX_NAMED_EDITS), say("and-more", { count: items.length - MAX_NAMED_EDITS })]
+      : items;
+  return editsByKind.map(([key, items]) => (
+    <span key={key}>{fillTemplate(lookUp("page", key) ?? "", () => withSeparators(abridge(items)))} </span>
+  ));
 }
 
-/** Python puts every question that it knows to both runs. That takes further runs, so it is done on request. */
-function Others({ story, now, earlier }: { story: Story; now: Run; earlier: Run }) {
-  const [found, setFound] = useState<Differences | NoResult | null>(null);
-  useEffect(() => void story.differences(now, earlier).catch(asNoResult).then(setFound), []);
-  if (!found || found instanceof NoResult) return <p role="status">{found ? whyNoResult(found) : say("working")}</p>;
+/** The other answers that changed. Python asks every question of both runs, which is slow, so only on request. */
+function OtherAnswers({ story, now, earlier }: { story: Story; now: Run; earlier: Run }) {
+  const [differences, setDifferences] = useState<Differences | NoResult | null>(null);
+  useEffect(() => void story.differences(now, earlier).catch(asNoResult).then(setDifferences), []);
+  if (!differences || differences instanceof NoResult)
+    return <p role="status">{differences ? explainNoResult(differences) : say("working")}</p>;
   return (
     <div class="differences" role="status">
-      {found.lines.map((line, i) => (
+      {differences.lines.map((line, i) => (
         <p key={i}>
-          {local(line.question)} <b>{local(line.now)}</b>
-          <small>{say("was", { outcome: local(line.before) })}</small>
+          {localise(line.question)} <b>{localise(line.now)}</b>
+          <small>{say("was", { outcome: localise(line.before) })}</small>
         </p>
       ))}
-      <p class="none">{say("answers-same", { count: found.same })}</p>
+      <p class="none">{say("answers-same", { count: differences.same })}</p>
     </div>
   );
 }

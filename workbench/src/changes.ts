@@ -1,5 +1,5 @@
-// The changes that the controls make to a story, each with what must follow from it.
-import { choiceOf, firstValue, formOf, officeName, officesOf, wordOf } from "./options";
+// The edits that the form's controls make to a story's text, each with the further edits that it requires.
+import { getEntryShape, chooseInitialValue, findWrittenForm, officeName, listOffices, findVerb } from "./options";
 import { type Group, type Key, type Shape, site } from "./site";
 import type { Story } from "./story";
 import {
@@ -10,38 +10,38 @@ import {
   entries,
   freshName,
   get,
-  idOf,
+  getEntryId,
   isMapping,
-  leaves,
+  listScalars,
   type Mapping,
   type Path,
   put,
-  renamed,
-  read,
+  withOfficeReplaced,
+  parseValues,
   type Value,
 } from "./text";
 import { say } from "./words";
 
 /** The filings that a new member of a needs file starts with. */
-export const FIRST_FILINGS = "10000";
+export const DEFAULT_FILINGS = "10000";
 
-/** Write one slot, or take it away. */
-export function write(story: Story, path: Path, value: Value | undefined, base = story.text): void {
+/** Write the value of one slot, or remove it if `value` is undefined. */
+export function writeSlot(story: Story, path: Path, value: Value | undefined, base = story.text): void {
   let text = value === undefined ? drop(base, path) : put(base, path, value);
-  const above = path.slice(0, -1);
-  const written = String(path.at(-1));
-  const parent = shapeAt(read(text) ?? {}, above);
+  const parentPath = path.slice(0, -1);
+  const writtenKey = String(path.at(-1));
+  const parent = shapeAt(parseValues(text) ?? {}, parentPath);
   if (value !== undefined && (parent?.is === "group" || parent?.is === "choice")) {
-    const rivals = parent.exclusive.filter((keys) => keys.includes(written)).flat();
-    const isOfOtherModel = (key: Key) => written === "model" && !fitsModel(key, asText(value));
-    for (const key of parent.keys.filter((one) => rivals.includes(one.key) || isOfOtherModel(one))) {
-      if (key.key !== written) text = drop(text, [...above, key.key]);
+    const excludedKeys = parent.exclusive.filter((keys) => keys.includes(writtenKey)).flat();
+    const isOfOtherModel = (key: Key) => writtenKey === "model" && !fitsModel(key, asText(value));
+    for (const key of parent.keys.filter((sibling) => excludedKeys.includes(sibling.key) || isOfOtherModel(sibling))) {
+      if (key.key !== writtenKey) text = drop(text, [...parentPath, key.key]);
     }
   }
   const [list = "", i = 0, key] = path;
   if (list === "steps" || list === "faults") {
     // The author's caption would now tell another story.
-    const word = wordOf(list, asMapping(get(story.data, [list, i])));
+    const word = findVerb(list, asMapping(get(story.data, [list, i])));
     if (key === word?.key) text = drop(text, [list, i, "say"]);
   }
   story.edit(withNamedIds(text, story, value));
@@ -49,23 +49,22 @@ export function write(story: Story, path: Path, value: Value | undefined, base =
 
 export const fitsModel = (key: Key, model: string) => key.models.length === 0 || key.models.includes(model);
 
-/** A step that a slot names needs its id in writing. */
+/** Write out the implicit id of each step that `value` refers to, so that the reference survives reordering. */
 function withNamedIds(text: string, story: Story, value: Value | undefined): string {
-  const named = leaves(value);
-  return entries(story.data, "steps").reduce(
-    (whole, step, i) =>
-      !step.id && named.includes(idOf("steps", step, i))
-        ? put(whole, ["steps", i, "id"], idOf("steps", step, i))
-        : whole,
-    text,
-  );
+  const referenced = listScalars(value);
+  let edited = text;
+  for (const [i, step] of entries(story.data, "steps").entries()) {
+    const id = getEntryId("steps", step, i);
+    if (!step.id && referenced.includes(id)) edited = put(edited, ["steps", i, "id"], id);
+  }
+  return edited;
 }
 
 /** The shape of the value at this path, in the form that it is written in. */
 function shapeAt(data: Mapping, path: Path): Shape | undefined {
   if (path.length === 0) return { is: "group", keys: site.scenario, exclusive: [] };
   const key = keyAt(data, path);
-  return key && formOf(key.shape, get(data, path));
+  return key && findWrittenForm(key.shape, get(data, path));
 }
 
 /** The key of the format at this path. An entry of a list or a table has the key above it, with its own shape. */
@@ -73,58 +72,61 @@ export function keyAt(data: Mapping | null, path: Path): Key | undefined {
   const name = path.at(-1);
   if (path.length <= 1) return site.scenario.find(({ key }) => key === name);
   const outer = keyAt(data, path.slice(0, -1));
-  const shape = outer && formOf(outer.shape, get(data, path.slice(0, -1)));
+  const shape = outer && findWrittenForm(outer.shape, get(data, path.slice(0, -1)));
   if (!outer || !shape) return undefined;
   if (shape.is === "list" || shape.is === "keyed") return { ...outer, default: "", shape: shape.of };
-  const keys = shape.is === "choice" ? [...shape.keys, ...shape.words] : shape.is === "group" ? shape.keys : [];
+  if (shape.is !== "choice" && shape.is !== "group") return undefined;
+  const keys = shape.is === "choice" ? [...shape.keys, ...shape.words] : shape.keys;
   return keys.find(({ key }) => key === name);
 }
 
 /** A key that can be added to a row. */
-export interface Detail {
+export interface AddableKey {
   key: Key;
   add: () => void;
 }
 
-/** The keys that the value at `path` could have too. One in its short form, such as `raft`, then becomes a group. */
-export function detailsOf(story: Story, shape: Shape, path: Path, byDefault: Value = ""): Detail[] {
+/** The keys that can be added to the value at `path`. A value in its short form, such as `raft`, becomes a group. */
+export function listAddableKeys(story: Story, shape: Shape, path: Path, byDefault: Value = ""): AddableKey[] {
   const forms = shape.is === "either" ? shape.forms : [shape];
   const group = forms.find((form): form is Group => form.is === "group");
   const value = get(story.data, path) ?? byDefault;
-  const form = JSON.stringify(formOf(shape, value));
-  const short = group?.keys.find((key) => JSON.stringify(key.shape) === form) ?? group?.keys[0];
-  if (!group || !short) return [];
-  const long = isMapping(value) ? value : { [short.key]: value };
-  const model = asText(long.model) || asText(byDefault);
+  const form = JSON.stringify(findWrittenForm(shape, value));
+  const shortFormKey = group?.keys.find((key) => JSON.stringify(key.shape) === form) ?? group?.keys[0];
+  if (!group || !shortFormKey) return [];
+  const longForm = isMapping(value) ? value : { [shortFormKey.key]: value };
+  const model = asText(longForm.model) || asText(byDefault);
   return group.keys
-    .filter((key) => !Object.hasOwn(long, key.key) && fitsModel(key, model))
+    .filter((key) => !Object.hasOwn(longForm, key.key) && fitsModel(key, model))
     .map((key) => ({
       key,
       add: () => {
-        const first = firstValue(story, key);
-        const isRival = group.exclusive.some((keys) => keys.includes(key.key) && keys.includes(short.key));
-        if (isMapping(value)) write(story, [...path, key.key], first);
-        else write(story, path, { ...(isRival ? {} : long), [key.key]: first });
+        const first = chooseInitialValue(story, key);
+        const excludesShortForm = group.exclusive.some(
+          (keys) => keys.includes(key.key) && keys.includes(shortFormKey.key),
+        );
+        if (isMapping(value)) writeSlot(story, [...path, key.key], first);
+        else writeSlot(story, path, { ...(excludesShortForm ? {} : longForm), [key.key]: first });
       },
     }));
 }
 
-/** A step follows the last one. A fault takes a fifth of the run, early in it. */
+/** Append a step, or a fault that begins after a tenth of the run and lasts for a fifth of it. */
 export function addRow(story: Story, list: string, word: Key): void {
-  const tenthS = Math.max(1, Math.floor((story.now?.answer.durationS ?? 100) / 10));
-  const span = (seconds: number) => (seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`);
+  const tenthS = Math.max(1, Math.floor((story.latest?.answer.durationS ?? 100) / 10));
+  const formatDuration = (seconds: number) => (seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`);
   const row = {
     id: freshName(story.text, word.key),
-    ...(lasts(list, word) ? { at: span(tenthS), for: span(2 * tenthS) } : {}),
-    [word.key]: firstValue(story, word),
+    ...(hasDuration(list, word) ? { at: formatDuration(tenthS), for: formatDuration(2 * tenthS) } : {}),
+    [word.key]: chooseInitialValue(story, word),
   };
   story.edit(withNamedIds(put(story.text, [list, entries(story.data, list).length], row), story, row));
 }
 
 /** True for a fault that has a beginning and may have an end. */
-export function lasts(list: string, word: Key): boolean {
+export function hasDuration(list: string, word: Key): boolean {
   const hasOwnTimes = word.shape.is === "group" && word.shape.keys.some(({ key }) => key === "count");
-  return choiceOf(list).keys.some(({ key }) => key === "for") && !hasOwnTimes;
+  return getEntryShape(list).keys.some(({ key }) => key === "for") && !hasOwnTimes;
 }
 
 export function addParty(story: Story): void {
@@ -133,63 +135,67 @@ export function addParty(story: Story): void {
   story.edit(put(story.text, ["parties", id], { name }));
 }
 
-/** Add the office with these details, or take it away. A fault that divides all offices into groups keeps doing so. */
-export function tickOffice(story: Story, code: string, details?: Mapping): void {
-  story.edit(ticked(story, code, details));
+/** Add the office with these details, or remove it. A partition of all offices stays a partition of all offices. */
+export function toggleOffice(story: Story, code: string, details?: Mapping): void {
+  story.edit(withOfficeToggled(story, code, details));
 }
 
 /** The text in which this office takes part. A member of a needs file starts with some filings. */
 export function withOffice(story: Story, code: string): string {
-  if (officesOf(story.data).includes(code) || get(story.data, ["joining", code])) return story.text;
-  return story.isNeeds ? put(story.text, ["filings", code], FIRST_FILINGS) : ticked(story, code);
+  if (listOffices(story.data).includes(code) || get(story.data, ["joining", code])) return story.text;
+  return story.isNeeds ? put(story.text, ["filings", code], DEFAULT_FILINGS) : withOfficeToggled(story, code);
 }
 
-/** The whole story at another office. The author's captions of what is moved would name the earlier one. */
-export function moveStory(story: Story, from: string, to: string): void {
+/** Replace one office by another throughout. Captions of the affected rows are dropped: they name the old office. */
+export function replaceOffice(story: Story, from: string, to: string): void {
   const captions = ["steps", "faults"].flatMap((list) =>
-    entries(story.data, list).flatMap((entry, i) => (leaves(entry).includes(from) ? [[list, i, "say"]] : [])),
+    entries(story.data, list).flatMap((entry, i) => (listScalars(entry).includes(from) ? [[list, i, "say"]] : [])),
   );
-  const text = renamed(
-    captions.reduce((left, path) => drop(left, path), story.text),
+  const text = withOfficeReplaced(
+    captions.reduce((edited, path) => drop(edited, path), story.text),
     from,
     to,
   );
   const title = asText(story.data?.title);
-  const [was, is] = [officeName(story.data, from), officeName(story.data, to)];
-  story.edit(title.includes(was) ? put(text, ["title"], title.replaceAll(was, is)) : text);
+  const oldName = officeName(story.data, from);
+  const newName = officeName(story.data, to);
+  story.edit(title.includes(oldName) ? put(text, ["title"], title.replaceAll(oldName, newName)) : text);
 }
 
-function ticked(story: Story, code: string, details?: Mapping): string {
-  const before = officesOf(story.data);
+function withOfficeToggled(story: Story, code: string, details?: Mapping): string {
+  const before = listOffices(story.data);
   const isAdded = !before.includes(code);
   const wasKeyed = isMapping(get(story.data, ["offices"]));
   const isKeyed = wasKeyed || details !== undefined;
   let { text } = story;
-  if (isKeyed && !wasKeyed) text = put(text, ["offices"], Object.fromEntries(before.map((one) => [one, {}])));
-  const path = ["offices", isKeyed ? code : isAdded ? before.length : before.indexOf(code)];
-  text = isAdded ? put(text, path, isKeyed ? (details ?? {}) : code) : drop(text, path);
-  for (const [at, groups] of divisions(get(story.data, ["faults"]), ["faults"], before)) {
-    const largest = groups.reduce((one, other) => (other.length > one.length ? other : one));
-    const group = groups.find((one) => one.includes(code)) ?? largest;
-    const place = [...at, groups.indexOf(group)];
-    if (isAdded && !group.includes(code)) text = put(text, [...place, group.length], code);
-    if (!isAdded) text = drop(text, group.length === 1 ? place : [...place, group.indexOf(code)]);
+  if (isKeyed && !wasKeyed) text = put(text, ["offices"], Object.fromEntries(before.map((office) => [office, {}])));
+  if (isKeyed) {
+    text = isAdded ? put(text, ["offices", code], details ?? {}) : drop(text, ["offices", code]);
+  } else {
+    text = isAdded ? put(text, ["offices", before.length], code) : drop(text, ["offices", before.indexOf(code)]);
+  }
+  for (const [partitionPath, groups] of findPartitions(get(story.data, ["faults"]), ["faults"], before)) {
+    const largest = groups.reduce((larger, candidate) => (candidate.length > larger.length ? candidate : larger));
+    const group = groups.find((candidate) => candidate.includes(code)) ?? largest;
+    const groupPath = [...partitionPath, groups.indexOf(group)];
+    if (isAdded && !group.includes(code)) text = put(text, [...groupPath, group.length], code);
+    if (!isAdded) text = drop(text, group.length === 1 ? groupPath : [...groupPath, group.indexOf(code)]);
   }
   return text;
 }
 
 export function addInventedOffice(story: Story, code: string): void {
-  const near = officesOf(story.data).find((one) => Object.hasOwn(site.offices, one)) ?? "EM";
-  tickOffice(story, code, { name: say("invented-name", { code }), near });
+  const near = listOffices(story.data).find((office) => Object.hasOwn(site.offices, office)) ?? "EM";
+  toggleOffice(story, code, { name: say("invented-name", { code }), near });
 }
 
-/** Every list of lists below this value that holds all these offices. */
-function* divisions(value: Value | undefined, path: Path, offices: string[]): Generator<[Path, Value[][]]> {
+/** Find every partition below this value: a list of lists that holds all these offices. */
+function* findPartitions(value: Value | undefined, path: Path, offices: string[]): Generator<[Path, Value[][]]> {
   const items = asList(value);
   if (items.length > 0 && items.every(Array.isArray)) {
-    if (offices.every((code) => leaves(items).includes(code))) yield [path, items.map(asList)];
+    if (offices.every((code) => listScalars(items).includes(code))) yield [path, items.map(asList)];
     return;
   }
-  for (const [i, item] of items.entries()) yield* divisions(item, [...path, i], offices);
-  for (const [key, item] of Object.entries(asMapping(value))) yield* divisions(item, [...path, key], offices);
+  for (const [i, item] of items.entries()) yield* findPartitions(item, [...path, i], offices);
+  for (const [key, item] of Object.entries(asMapping(value))) yield* findPartitions(item, [...path, key], offices);
 }

@@ -1,16 +1,16 @@
-// The slot for an office: a field that finds countries as one types, and says whose law is on file.
+// The input for an office: a combobox that finds countries as the user types, and says whose law is on file.
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { countryOf, findOffices } from "./offices";
+import { getCountryName, findOffices } from "./offices";
 import type { Option } from "./options";
-import { folded, hasAll, wordsOf } from "./search";
+import { normalise, hasAll, splitQuery } from "./search";
 import { site } from "./site";
-import { own } from "./text";
-import { local, say } from "./words";
+import { getOwn } from "./text";
+import { localise, say } from "./words";
 
 interface Props {
   label: string;
-  /** The words in the slot while nobody types. */
+  /** The text in the field while the user is not typing. */
   shown: string;
   placeholder?: string;
   /** Offered before anything is typed. They need not be offices. */
@@ -30,16 +30,18 @@ const EDGE_PX = 8;
 export function OfficeSlot({ label, shown, placeholder = "…", options, about, onPick, control, mark = "" }: Props) {
   const [typed, setTyped] = useState<string | null>(null);
   const [isOpen, setOpen] = useState(false);
-  const [moved, setMoved] = useState<number | null>(null);
+  const [highlighted, setHighlighted] = useState<number | null>(null);
   const list = useRef<HTMLSpanElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const id = useId();
-  const offered = !isOpen ? [] : typed?.trim() ? found(typed, options) : options;
-  const active = moved ?? (typed?.trim() ? 0 : offered.findIndex((option) => option.label === shown));
+  const query = typed?.trim() ? typed : "";
+  const matches = () => (query ? searchOptions(query, options) : options);
+  const offered = isOpen ? matches() : [];
+  const active = highlighted ?? (query ? 0 : offered.findIndex((option) => option.label === shown));
   const close = () => {
     setOpen(false);
     setTyped(null);
-    setMoved(null);
+    setHighlighted(null);
   };
   const pick = (option: Option | undefined) => {
     if (!option) return;
@@ -47,11 +49,11 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
     onPick(option.value);
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const step = own({ ArrowDown: 1, ArrowUp: -1 }, event.key);
+    const step = getOwn({ ArrowDown: 1, ArrowUp: -1 }, event.key);
     // While Chinese is being composed, these keys choose characters.
     if (event.isComposing) return;
-    if (event.key === "Tab" && (typed || moved !== null)) return pick(offered[active]);
-    if (step && isOpen) setMoved(Math.max(0, Math.min(offered.length - 1, active + step)));
+    if (event.key === "Tab" && (typed || highlighted !== null)) return pick(offered[active]);
+    if (step && isOpen) setHighlighted(Math.max(0, Math.min(offered.length - 1, active + step)));
     else if (step) setOpen(true);
     else if (isOpen && event.key === "Enter") pick(offered[active]);
     else if (isOpen && event.key === "Escape") close();
@@ -66,8 +68,8 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
     const menu = list.current;
     if (!menu) return;
     menu.style.left = "";
-    const beyond = menu.getBoundingClientRect().right + EDGE_PX - document.documentElement.clientWidth;
-    menu.style.left = `${-Math.max(0, beyond)}px`;
+    const overflowPx = menu.getBoundingClientRect().right + EDGE_PX - document.documentElement.clientWidth;
+    menu.style.left = `${-Math.max(0, overflowPx)}px`;
     menu.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
   });
   return (
@@ -100,7 +102,7 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
           }}
           onInput={(event) => {
             setTyped(event.currentTarget.value);
-            setMoved(null);
+            setHighlighted(null);
             setOpen(true);
           }}
           onKeyDown={onKeyDown}
@@ -120,7 +122,7 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
                   data-label={option.label}
                   onClick={() => pick(option)}
                 >
-                  <Offered {...option} />
+                  <OfficeOption {...option} />
                 </span>
               ))}
             </span>
@@ -136,29 +138,30 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
 
 export const officeOption = (value: string): Option => ({
   value,
-  label: local(own(site.offices, value)?.name ?? { en: value }),
+  label: localise(getOwn(site.offices, value)?.name ?? { en: value }),
 });
 
-/** The options that fit by their own words, such as invented offices, and then the real offices. */
-function found(sought: string, options: Option[]): Option[] {
-  const fits = ({ value, label }: Option) => !own(site.offices, value) && hasAll(folded(label), wordsOf(sought));
-  return [...options.filter(fits), ...findOffices(sought).map(officeOption)];
+/** The options whose own label matches, such as invented offices, and then the real offices that match. */
+function searchOptions(query: string, options: Option[]): Option[] {
+  const fits = ({ value, label }: Option) =>
+    !getOwn(site.offices, value) && hasAll(normalise(label), splitQuery(query));
+  return [...options.filter(fits), ...findOffices(query).map(officeOption)];
 }
 
-function Offered({ value, label }: Option) {
-  const country = countryOf(value);
+function OfficeOption({ value, label }: Option) {
+  const country = getCountryName(value);
   return (
     <>
       <span>
         <b>{country || label}</b> {country && country !== label && label}
       </span>
-      <Law code={value} />
+      <LawOnFile code={value} />
     </>
   );
 }
 
-export function Law({ code }: { code: string }) {
-  const office = own(site.offices, code);
+export function LawOnFile({ code }: { code: string }) {
+  const office = getOwn(site.offices, code);
   return (
     office && (
       <small class={office.hasLaw ? "law" : "law unknown"}>{say(office.hasLaw ? "law-on-file" : "law-unknown")}</small>

@@ -5,52 +5,52 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Dialog, update } from "./screen";
 import { say } from "./words";
 
-export const ask = (title: string, Body: Dialog["Body"]) => update({ dialog: { title, Body } });
+export const openDialog = (title: string, Body: Dialog["Body"]) => update({ dialog: { title, Body } });
 
 /** A handler that closes the dialog first, so that the focus is back where it was. */
-export const closing = (then?: () => void) => () => {
+export const closeDialogThen = (action?: () => void) => () => {
   document.querySelector("dialog")?.close();
   update({ dialog: null });
-  then?.();
+  action?.();
 };
 
 export function Modal({ title, Body }: Dialog) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
   return (
-    <dialog ref={dialog} aria-labelledby="asked" onCancel={closing()}>
+    <dialog ref={dialog} aria-labelledby="asked" onCancel={closeDialogThen()}>
       <h2 id="asked">{title}</h2>
       <Body />
       <footer>
-        <button onClick={closing()}>{say("close")}</button>
+        <button onClick={closeDialogThen()}>{say("close")}</button>
       </footer>
     </dialog>
   );
 }
 
-export function Pick({ name, about, onPick }: { name: string; about?: ComponentChildren; onPick: () => void }) {
+export function ChoiceButton({ name, about, onPick }: { name: string; about?: ComponentChildren; onPick: () => void }) {
   return (
-    <button onClick={closing(onPick)}>
+    <button onClick={closeDialogThen(onPick)}>
       <b>{name}</b>
       {about && <small>{about}</small>}
     </button>
   );
 }
 
-/** A search field, and whether what is typed into it occurs in one of some texts. */
+/** A search field, its query, and a test of whether any of some texts contains the query. */
 export function useSearch() {
-  const [sought, setSought] = useState("");
+  const [query, setQuery] = useState("");
   const field = (
     <input
       type="search"
       aria-label={say("search")}
       placeholder={say("search")}
-      onInput={(event) => setSought(event.currentTarget.value.trim().toLowerCase())}
+      onInput={(event) => setQuery(event.currentTarget.value.trim().toLowerCase())}
     />
   );
   return {
     field,
-    sought,
-    finds: (...texts: (string | undefined)[]) => texts.some((text) => text?.toLowerCase().includes(sought)),
+    sought: query,
+    finds: (...texts: (string | undefined)[]) => texts.some((text) => text?.toLowerCase().includes(query)),
   };
 }

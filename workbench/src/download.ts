@@ -7,18 +7,18 @@ export class NotServed extends Error {
   }
 }
 
-/** The content, which must begin with `beginning`: a proxy may send a page of its own. Its type does not matter. */
-export async function download(address: string, beginning = "", onPiece = () => {}): Promise<Blob> {
-  const pieces: Uint8Array<ArrayBuffer>[] = [];
+/** Download a file that must start with `beginning`, since a proxy may send its own page. Content-Type is ignored. */
+export async function download(address: string, beginning = "", onChunk = () => {}): Promise<Blob> {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   try {
     const { ok, status, body, headers } = await fetch(address);
     if (!ok || !body) throw new NotServed(address, `HTTP ${status}`);
     const reader = body.getReader();
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
-      pieces.push(read.value);
-      onPiece();
+      chunks.push(read.value);
+      onChunk();
     }
-    const content = new Blob(pieces);
+    const content = new Blob(chunks);
     const start = String.fromCharCode(...new Uint8Array(await content.slice(0, beginning.length).arrayBuffer()));
     if (start !== beginning) throw new NotServed(address, headers.get("Content-Type") ?? `HTTP ${status}`);
     return content;
@@ -27,13 +27,13 @@ export async function download(address: string, beginning = "", onPiece = () => 
   }
 }
 
-/** A file of text, which must match `own`. */
-export async function downloadText(address: string, own: RegExp): Promise<string> {
+/** Download a text file, which must match `expected`. */
+export async function downloadText(address: string, expected: RegExp): Promise<string> {
   const text = await (await download(address)).text();
-  if (!own.test(text)) throw new NotServed(address, `${text.length} B`);
+  if (!expected.test(text)) throw new NotServed(address, `${text.length} B`);
   return text;
 }
 
-/** A report or a frame, from its head to its end. */
+/** Download a report or a frame, and check that it is ipchain's and complete. */
 export const downloadPage = (address: string) =>
   downloadText(address, /(<title>ipchain<|<meta name="generator" content="ipchain ).*<\/html>/s);

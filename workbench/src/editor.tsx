@@ -1,32 +1,32 @@
-// The story beside its answer: its description, its setting, its steps and faults in the order of time, and what it expects.
+// The story editor beside the answer: description, settings, steps and faults in time order, and expectations.
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import { ask } from "./dialog";
+import { openDialog } from "./dialog";
 import { FileButton } from "./files";
-import { MOST_FILE_BYTES, sizeText } from "./limits";
-import { eventsOf, foldedOf, hasProblem, type Line, settingsOf } from "./lines";
+import { MAX_FILE_BYTES, formatSize } from "./limits";
+import { listEventLines, listCollapsedSteps, hasProblem, type Line, listSettingLines } from "./lines";
 import { AddButton, EventRow } from "./rows";
 import { Consortium, Holdings, Parties, SettingMenu, SettingRow } from "./settings";
 import type { Localized } from "./site";
 import type { Story } from "./story";
 import { asText, get, isSame } from "./text";
-import { langOf, local, say } from "./words";
+import { langOf, localise, say } from "./words";
 
-const SIGNS = { holds: "✓", fails: "✕", open: "?", "set-aside": "–" };
-/** They make a story what it is, although they have no switch. */
-const NEVER_FOLDED = ["ledgers", "links", "motions"];
+const VERDICT_SIGNS = { holds: "✓", fails: "✕", open: "?", "set-aside": "–" };
+/** These settings define the story, so they are always visible although they have no switch. */
+const ALWAYS_VISIBLE = ["ledgers", "links", "motions"];
 
 export function Editor({ story }: { story: Story }) {
   const [areStepsOpen, setStepsOpen] = useState(false);
   const [areSettingsOpen, setSettingsOpen] = useState(false);
-  useKeptFocus();
-  const events = eventsOf(story, story.now);
-  const folded = foldedOf(story, events);
-  const isProven = folded.every(({ id }) => story.hint(id)?.finding === "same");
+  useRestoredFocus();
+  const events = listEventLines(story, story.latest);
+  const folded = listCollapsedSteps(story, events);
+  const areAllWithoutEffect = folded.every(({ id }) => story.hint(id)?.finding === "same");
   const isShown = ({ id, path, value, row }: Line) =>
     areSettingsOpen ||
     row ||
-    NEVER_FOLDED.includes(String(path[0])) ||
+    ALWAYS_VISIBLE.includes(String(path[0])) ||
     hasProblem(story, path) ||
     (story.mattered.has(id) && value !== undefined) ||
     (story.pinned && !isSame(value, get(story.pinned.data, path)));
@@ -42,7 +42,7 @@ export function Editor({ story }: { story: Story }) {
 
       <ul class="rows">
         <Consortium story={story} />
-        {settingsOf(story)
+        {listSettingLines(story)
           .filter(isShown)
           .map((line) => (
             <SettingRow key={line.path.join(".") || line.id} story={story} line={line} />
@@ -53,10 +53,10 @@ export function Editor({ story }: { story: Story }) {
       {areSettingsOpen && (
         <>
           <p class="dropzone">
-            {say("drop-register", { most: sizeText(MOST_FILE_BYTES) })} <FileButton label={say("choose-file")} />
+            {say("drop-register", { most: formatSize(MAX_FILE_BYTES) })} <FileButton label={say("choose-file")} />
           </p>
           <p class="end">
-            <button class="link" onClick={() => ask(say("pick-setting"), () => <SettingMenu story={story} />)}>
+            <button class="link" onClick={() => openDialog(say("pick-setting"), () => <SettingMenu story={story} />)}>
               {say("add-setting")}
             </button>
           </p>
@@ -71,7 +71,7 @@ export function Editor({ story }: { story: Story }) {
       </ol>
       {folded.length > 0 && (
         <button class="fold" aria-expanded={areStepsOpen} onClick={() => setStepsOpen(!areStepsOpen)}>
-          {say(isProven ? "idle-steps" : "other-steps", { count: folded.length })}
+          {say(areAllWithoutEffect ? "idle-steps" : "other-steps", { count: folded.length })}
         </button>
       )}
       <div class="end">
@@ -83,8 +83,8 @@ export function Editor({ story }: { story: Story }) {
   );
 }
 
-/** A row that moves to another place in time loses the focus in most browsers. */
-function useKeptFocus(): void {
+/** Restore the focus after a render: in most browsers, a row that moves to another position loses it. */
+function useRestoredFocus(): void {
   const focused = document.activeElement;
   useLayoutEffect(() => {
     if (focused instanceof HTMLElement && document.activeElement === document.body) focused.focus();
@@ -92,25 +92,26 @@ function useKeptFocus(): void {
 }
 
 /** The title in the text; with its translations while it is that of the shipped question. */
-export function titleOf({ name, data, original }: Story): Localized {
+export function getTitle({ name, data, original }: Story): Localized {
   const written = asText(data?.title) || name;
   return original && written === original.data?.title ? original.answer.title : { en: written };
 }
 
-/** Its opening, until it is opened. */
+/** The story's description: only its first sentence, until it is expanded. */
 function Description({ story }: { story: Story }) {
   const [isOpen, setOpen] = useState(false);
   const written = asText(story.data?.description).trim();
-  const isPlayed = story.now && isSame(story.data?.description, story.now.data?.description);
-  const description = (isPlayed && story.now?.answer.description) || { en: written };
-  const title = titleOf(story);
-  const whole = local(description);
-  const opening = /^.{50,}?(?:[.:](?= )|[。：])/s.exec(whole)?.[0].replace(/:$/, ".").replace(/：$/, "。") ?? whole;
+  const isRunCurrent = story.latest && isSame(story.data?.description, story.latest.data?.description);
+  const description = (isRunCurrent && story.latest?.answer.description) || { en: written };
+  const title = getTitle(story);
+  const fullText = localise(description);
+  const opening =
+    /^.{50,}?(?:[.:](?= )|[。：])/s.exec(fullText)?.[0].replace(/:$/, ".").replace(/：$/, "。") ?? fullText;
   return (
     <p class="description">
-      {(isOpen || !whole) && <b lang={langOf(title)}>{local(title)} </b>}
-      <span lang={langOf(description)}>{isOpen ? whole : opening}</span>{" "}
-      {whole && (
+      {(isOpen || !fullText) && <b lang={langOf(title)}>{localise(title)} </b>}
+      <span lang={langOf(description)}>{isOpen ? fullText : opening}</span>{" "}
+      {fullText && (
         <button class="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {say(isOpen ? "less" : "more")}
         </button>
@@ -120,22 +121,22 @@ function Description({ story }: { story: Story }) {
 }
 
 function Expectations({ story }: { story: Story }) {
-  const expectations = story.now?.answer.expectations;
+  const expectations = story.latest?.answer.expectations;
   if (!expectations || expectations.state === "none") return null;
-  const { state, said, lines } = expectations;
-  if (lines.length === 0) return <small class="expectations">{local(said)}</small>;
+  const { state, said: summary, lines } = expectations;
+  if (lines.length === 0) return <small class="expectations">{localise(summary)}</small>;
   return (
     <details class={`expectations ${state}`}>
-      <summary>{local(said)}</summary>
+      <summary>{localise(summary)}</summary>
       <ul>
         {lines.map((line, i) => (
           <li key={i} class={line.verdict}>
             <span role="img" aria-label={say(`verdict-${line.verdict}`)}>
-              {SIGNS[line.verdict]}
+              {VERDICT_SIGNS[line.verdict]}
             </span>
             <span>
-              {local(line.said)}
-              {line.observed && line.verdict !== "holds" && <small>{local(line.observed)}</small>}
+              {localise(line.said)}
+              {line.observed && line.verdict !== "holds" && <small>{localise(line.observed)}</small>}
             </span>
           </li>
         ))}

@@ -1,12 +1,12 @@
-// A frame does not tell what it has loaded, so its file is read once more to see whether the server has sent it.
+// An iframe does not report a failed load, so its file is fetched once more to see whether the server has it.
 import { useEffect, useState } from "preact/hooks";
 
 import { downloadPage } from "./download";
 import { asNoResult, type NoResult } from "./python";
 import { address } from "./site";
-import { say, whyNoResult } from "./words";
+import { say, explainNoResult } from "./words";
 
-/** Why the file is not there; null if it is, or cannot be read. It is read again with each of the `tries`. */
+/** Why the file is missing; null if it is there, or cannot be checked. It is fetched again when `tries` changes. */
 export function useMissing(file: string, tries: number): NoResult | null {
   const [missing, setMissing] = useState<NoResult | null>(null);
   useEffect(() => {
@@ -16,11 +16,11 @@ export function useMissing(file: string, tries: number): NoResult | null {
   return missing;
 }
 
-/** It stands in the place of a frame. */
+/** The message that replaces a frame whose file is missing. */
 export function Missing({ why, onAgain }: { why: NoResult; onAgain: () => void }) {
   return (
     <p class="none missing" role="status">
-      {whyNoResult(why)}{" "}
+      {explainNoResult(why)}{" "}
       <button class="link" onClick={onAgain}>
         {say("again")}
       </button>

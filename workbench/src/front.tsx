@@ -2,24 +2,24 @@
 import { type ComponentChild, Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 
-import { findFindings, findQuestions, type Found, gistOf } from "./catalogue";
+import { findFindings, findQuestions, type QuestionMatch, summariseAnswer } from "./catalogue";
 import { officeOption } from "./country";
 import { FileButton } from "./files";
 import { CERTIFICATE_FRAGMENT, fragmentOf, START_FRAGMENT } from "./link";
 import { screen, update } from "./screen";
-import { folded, hasAll, wordsOf } from "./search";
-import { address, type Drawing, type Finding, type Localized, type Question, shipped, site } from "./site";
+import { normalise, hasAll, splitQuery } from "./search";
+import { address, type Drawing, type Finding, type Localized, type Question, findShipped, site } from "./site";
 import { ADVICE_FRAGMENT } from "./start";
 import { Story } from "./story";
-import { langOf, local, say } from "./words";
+import { langOf, localise, say } from "./words";
 
-/** Under a finding, further scenarios are folded. */
-const MOST_SCENARIOS = 2;
+/** Under a finding, further scenarios are collapsed. */
+const MAX_VISIBLE_SCENARIOS = 2;
 const phone = matchMedia("(max-width: 40rem)");
 phone.addEventListener("change", () => update());
 
-/** It stays while a story is open, so that Back returns to what was found. */
-let sought = "";
+/** The search query. It survives while a story is open, so that Back returns to the results. */
+let query = "";
 
 export function FrontTools() {
   return (
@@ -34,15 +34,15 @@ export function FrontTools() {
 export function Front() {
   const { findings } = site.front;
   const { title, lead, streams, not_shown_title, not_shown } = findings[screen.language] ?? findings.en;
-  const words = wordsOf(sought);
+  const words = splitQuery(query);
   const isSearch = words.length > 0;
-  const questions = findQuestions(sought);
-  const ids = isSearch ? findFindings(sought) : [];
-  const found = streams.flatMap((stream) => stream.findings).filter(({ id }) => ids.includes(id));
+  const questions = findQuestions(query);
+  const ids = isSearch ? findFindings(query) : [];
+  const matchingFindings = streams.flatMap((stream) => stream.findings).filter(({ id }) => ids.includes(id));
   const changed = Story.changed();
-  const yours = changed.filter((name) => !shipped(name) && hasAll(folded(name), words));
-  const seek = (text: string) => {
-    sought = text;
+  const ownStories = changed.filter((name) => !findShipped(name) && hasAll(normalise(name), words));
+  const search = (text: string) => {
+    query = text;
     update();
   };
   return (
@@ -57,8 +57,8 @@ export function Front() {
             type="search"
             aria-label={say("search")}
             placeholder={say("search-for")}
-            value={sought}
-            onInput={(event) => seek(event.currentTarget.value)}
+            value={query}
+            onInput={(event) => search(event.currentTarget.value)}
           />
           <a class="button" href={address(`briefing.${screen.language}.html`)}>
             {say("briefing")}
@@ -68,10 +68,10 @@ export function Front() {
           </a>
         </div>
       </div>
-      {yours.length > 0 && (
+      {ownStories.length > 0 && (
         <section class="yours">
           <h2>{say("yours")}</h2>
-          {yours.map((name) => (
+          {ownStories.map((name) => (
             <a key={name} href={fragmentOf(name)}>
               {name}
             </a>
@@ -84,7 +84,7 @@ export function Front() {
             <section key={id} style={{ "--rows": findings.length + 1 }}>
               <h2>{name}</h2>
               {findings.map((finding) => (
-                <Claim key={finding.id} {...finding} />
+                <FindingCard key={finding.id} {...finding} />
               ))}
             </section>
           ))}
@@ -104,16 +104,20 @@ export function Front() {
       )}
       <div class="all">
         {streams.map(({ id, name }) => {
-          const these = questions.filter(({ question }) => site.front.streams[question.name] === id);
+          const inStream = questions.filter(({ question }) => site.front.streams[question.name] === id);
           return (
-            these.length > 0 && (
+            inStream.length > 0 && (
               <details key={id} open={isSearch || !phone.matches}>
                 <summary>
-                  {name} <span>{these.length}</span>
+                  {name} <span>{inStream.length}</span>
                 </summary>
                 <ul>
-                  {these.map((one) => (
-                    <Listed key={one.question.name} {...one} isChanged={changed.includes(one.question.name)} />
+                  {inStream.map((match) => (
+                    <QuestionListItem
+                      key={match.question.name}
+                      {...match}
+                      isChanged={changed.includes(match.question.name)}
+                    />
                   ))}
                 </ul>
               </details>
@@ -121,12 +125,12 @@ export function Front() {
           );
         })}
       </div>
-      {found.length > 0 && (
+      {matchingFindings.length > 0 && (
         <>
           <h2 class="count">{say("findings")}</h2>
           <div class="claims">
-            {found.map((finding) => (
-              <Claim key={finding.id} {...finding} />
+            {matchingFindings.map((finding) => (
+              <FindingCard key={finding.id} {...finding} />
             ))}
           </div>
           <Limits title={not_shown_title} paragraphs={not_shown} />
@@ -136,38 +140,38 @@ export function Front() {
   );
 }
 
-/** The limits fill the widest gap that short streams leave; without one they get a row of their own. */
+/** The columns for "Limits": the widest gap that the shorter streams leave, or a full row if there is none. */
 function freeColumns(lengths: number[]): number {
   const gaps = lengths.map((length) => (length < Math.max(...lengths) ? "x" : " ")).join("");
   return Math.max(...gaps.split(" ").map((gap) => gap.length)) || lengths.length;
 }
 
-function Claim({ claim, figure, gist, opens, scenarios }: Finding) {
-  const [isWhole, setWhole] = useState(false);
-  const more = scenarios.length - MOST_SCENARIOS;
+function FindingCard({ claim, figure, gist, opens, scenarios }: Finding) {
+  const [isExpanded, setExpanded] = useState(false);
+  const hiddenCount = scenarios.length - MAX_VISIBLE_SCENARIOS;
   return (
     <article class="finding">
       <h3>
         <a href={fragmentOf(opens)}>{claim}</a>
       </h3>
-      {drawn(figure)}
+      {renderDrawing(figure)}
       <p>{gist}</p>
       <p class="from">
-        {scenarios.slice(0, isWhole ? undefined : MOST_SCENARIOS).map((name) => (
+        {scenarios.slice(0, isExpanded ? undefined : MAX_VISIBLE_SCENARIOS).map((name) => (
           <Fragment key={name}>
-            <a href={fragmentOf(name)} title={local(shipped(name)?.answer.title ?? { en: name })}>
+            <a href={fragmentOf(name)} title={localise(findShipped(name)?.answer.title ?? { en: name })}>
               {name}
             </a>{" "}
           </Fragment>
         ))}
-        {more > 0 && (
+        {hiddenCount > 0 && (
           <button
-            aria-expanded={isWhole}
-            title={say("more-stories", { count: more })}
-            onClick={() => setWhole(!isWhole)}
+            aria-expanded={isExpanded}
+            title={say("more-stories", { count: hiddenCount })}
+            onClick={() => setExpanded(!isExpanded)}
           >
-            {isWhole ? "−" : "+"}
-            {more}
+            {isExpanded ? "−" : "+"}
+            {hiddenCount}
           </button>
         )}
       </p>
@@ -175,8 +179,8 @@ function Claim({ claim, figure, gist, opens, scenarios }: Finding) {
   );
 }
 
-const drawn = (part: Drawing | string): ComponentChild =>
-  typeof part === "string" ? part : h(part.tag, part.attributes, part.parts.map(drawn));
+const renderDrawing = (part: Drawing | string): ComponentChild =>
+  typeof part === "string" ? part : h(part.tag, part.attributes, part.parts.map(renderDrawing));
 
 const Limits = ({ title, paragraphs }: { title: string; paragraphs: string[] }) => (
   <section class="limits">
@@ -187,27 +191,27 @@ const Limits = ({ title, paragraphs }: { title: string; paragraphs: string[] }) 
   </section>
 );
 
-/** The question that the run answers, where the title asks in another form: "How many" is not answered by "Yes". */
-function askedBeside({ answer }: Question): Localized | undefined {
-  const asked = answer.sentences.length === 0 ? answer.questions[0]?.question : undefined;
+/** The question that the run answers, if the title asks in another form: "How many" is not answered by "Yes". */
+function findDifferingQuestion({ answer }: Question): Localized | undefined {
+  const question = answer.sentences.length === 0 ? answer.questions[0]?.question : undefined;
   const form = (text: Localized) => /^(How \w+|Wh\w+|From|Within|Under)/.exec(text.en)?.[0];
-  return asked && form(asked) !== form(answer.title) ? asked : undefined;
+  return question && form(question) !== form(answer.title) ? question : undefined;
 }
 
-/** The answer, and what follows it after a colon or a full stop. Chinese has further colons within an answer. */
-function parted(gist: Localized): string[] {
+/** Split into the answer and its reason, at a colon or a full stop. Chinese also has colons within an answer. */
+function splitAnswer(gist: Localized): string[] {
   const hasReason = /[:.] /.test(gist.en);
-  return (hasReason && /^(.*?(?:[:.] |[：。]))(.*)/s.exec(local(gist))?.slice(1)) || [local(gist)];
+  return (hasReason && /^(.*?(?:[:.] |[：。]))(.*)/s.exec(localise(gist))?.slice(1)) || [localise(gist)];
 }
 
-function Listed({ question, offices, isChanged }: Found & { isChanged: boolean }) {
+function QuestionListItem({ question, offices, isChanged }: QuestionMatch & { isChanged: boolean }) {
   const { title, register } = question.answer;
-  const asked = askedBeside(question);
-  const [first, rest] = parted(gistOf(question));
+  const answeredQuestion = findDifferingQuestion(question);
+  const [first, rest] = splitAnswer(summariseAnswer(question));
   return (
     <li>
       <a href={fragmentOf(question.name)}>
-        <span lang={langOf(title)}>{local(title)}</span> {asked && <q>{local(asked)}</q>}{" "}
+        <span lang={langOf(title)}>{localise(title)}</span> {answeredQuestion && <q>{localise(answeredQuestion)}</q>}{" "}
         <strong class={register === "whole" ? "" : "broken"}>{first}</strong>
         {rest}
         {isChanged && <i>{say("changed")}</i>}

@@ -1,18 +1,18 @@
-// What a link, a dropped file or a run may cost. docs/workbench.md states these figures.
+// The limits on a link, a dropped file and a run. docs/workbench.md states them.
 
-export const MOST_TEXT_BYTES = 500_000;
-export const MOST_FILE_BYTES = 20_000_000;
+export const MAX_TEXT_BYTES = 500_000;
+export const MAX_FILE_BYTES = 20_000_000;
 
 /** Python ends a run after this time. */
-export const LONGEST_RUN_S = 30;
+export const RUN_TIMEOUT_S = 30;
 
-/** The page ends Python if it is silent for this long: reading and judging cannot be interrupted from within. */
-export const LONGEST_SILENCE_S = 45;
+/** The page terminates Python if it is silent for this long: loading and checking cannot be interrupted from within. */
+export const SILENCE_TIMEOUT_S = 45;
 
 /** The same while Python starts: each piece of a file and each stage of the start is a sign of life. */
-export const LONGEST_SILENCE_AT_START_S = 90;
+export const START_TIMEOUT_S = 90;
 
-/** An edited comparison is played with so many seeds. */
+/** An edited comparison is run with this many seeds. */
 export const COMPARED_SEEDS = 1;
 
-export const sizeText = (bytes: number) => (bytes < 1e6 ? `${bytes / 1e3} kB` : `${bytes / 1e6} MB`);
+export const formatSize = (bytes: number) => (bytes < 1e6 ? `${bytes / 1e3} kB` : `${bytes / 1e6} MB`);

@@ -1,7 +1,7 @@
-// The rows of a story: which there are, in which order, and which are folded. They follow the text at once, and take
-// from the latest run what only a run can tell.
+// The rows of the story editor: which there are, in which order, and which are collapsed. Rows follow the text at
+// once; outcomes and the order in time come from the latest run.
 import { keyAt } from "./changes";
-import { isHidden, stepNumber } from "./days";
+import { isHiddenJump, stepNumber } from "./days";
 import { type Row, site } from "./site";
 import type { Run, Story } from "./story";
 import {
@@ -9,15 +9,15 @@ import {
   asMapping,
   entries,
   get,
-  idOf,
+  getEntryId,
   isMapping,
   isSame,
-  leaves,
+  listScalars,
   type Mapping,
   type Path,
   switchedOff,
   type Value,
-  within,
+  isPathWithin,
 } from "./text";
 
 export interface Line {
@@ -37,58 +37,58 @@ export interface EventLine extends Line {
 }
 
 /** These have rows or sentences of their own. */
-const NO_SETTINGS = ["steps", "faults", "holdings", "ask"];
-/** These have a row even if the text does not name them. */
-const ALWAYS = ["title", "calendar", "duration", "dated_by"];
-const PARTS = ["ledgers", "links"];
-/** These are one row, with all their keys. */
-const WHOLE = ["dated_by", "costs", "witness", "motions", "voters"];
-/** The first sentence names their model. */
-export const MODELS = ["consensus", "governance"];
-/** A story with so few steps shows them all. */
-const MOST_UNFOLDED = 6;
+const NOT_SETTINGS = ["steps", "faults", "holdings", "ask"];
+/** These have a row even if the text omits them. */
+const ALWAYS_LISTED = ["title", "calendar", "duration", "dated_by"];
+const LEDGERS_AND_LINKS = ["ledgers", "links"];
+/** These take one row for all their keys. */
+const SINGLE_ROW_GROUPS = ["dated_by", "costs", "witness", "motions", "voters"];
+/** The editor's first sentence names the model of each of these. */
+export const MODEL_KEYS = ["consensus", "governance"];
+/** A story with no more steps than this shows them all. */
+const MAX_STEPS_UNCOLLAPSED = 6;
 
-export const rowOf = (run: Run | null | undefined, id: string) => run?.answer.rows.find((row) => row.switch === id);
+export const findRow = (run: Run | null | undefined, id: string) => run?.answer.rows.find((row) => row.switch === id);
 
 /** The steps and faults in the order of time. Those that the latest run has not seen come last. */
-export function eventsOf(run: Pick<Run, "data"> | null, played: Run | null): EventLine[] {
+export function listEventLines(run: Pick<Run, "data"> | null, latestRun: Run | null): EventLine[] {
   const data = run?.data ?? null;
   const lines = (["steps", "faults"] as const).flatMap((list) =>
     entries(data, list).flatMap((value, i, all) => {
-      const id = idOf(list, value, i);
+      const id = getEntryId(list, value, i);
       const number = list === "steps" ? stepNumber(data, i) : i + 1;
-      return isHidden(all, i) ? [] : [{ id, path: [list, i], value, row: rowOf(played, id), list, i, number }];
+      return isHiddenJump(all, i) ? [] : [{ id, path: [list, i], value, row: findRow(latestRun, id), list, i, number }];
     }),
   );
-  const rank = ({ row }: Line) => (row && played?.answer.rows.indexOf(row)) ?? Number.MAX_SAFE_INTEGER;
-  return lines.sort((one, other) => rank(one) - rank(other));
+  const rank = ({ row }: Line) => (row && latestRun?.answer.rows.indexOf(row)) ?? Number.MAX_SAFE_INTEGER;
+  return lines.sort((first, second) => rank(first) - rank(second));
 }
 
-export const settingKeys = () => site.scenario.filter(({ key }) => !NO_SETTINGS.includes(key));
+export const settingKeys = () => site.scenario.filter(({ key }) => !NOT_SETTINGS.includes(key));
 
 /** A row for each setting that the run names or the text has. A group or a list has one for each of its entries. */
-export function settingsOf({ data, now }: Story): Line[] {
+export function listSettingLines({ data, latest: now }: Story): Line[] {
   const rows = (now?.answer.rows ?? []).filter(
     ({ kind, path }) => kind !== "step" && kind !== "fault" && get(data, path) !== undefined,
   );
-  const written = settingKeys().flatMap(({ key }): Path[] => {
+  const writtenPaths = settingKeys().flatMap(({ key }): Path[] => {
     const value = get(data, [key]);
-    const isModels = MODELS.includes(key);
-    if (value === undefined) return ALWAYS.includes(key) ? [[key]] : [];
-    if (typeof value === "string" || WHOLE.includes(key)) return isModels ? [] : [[key]];
+    const hasModel = MODEL_KEYS.includes(key);
+    if (value === undefined) return ALWAYS_LISTED.includes(key) ? [[key]] : [];
+    if (typeof value === "string" || SINGLE_ROW_GROUPS.includes(key)) return hasModel ? [] : [[key]];
     const inner = isMapping(value) ? Object.keys(value) : [...asList(value).keys()];
-    return inner.filter((name) => !(isModels && name === "model")).map((name) => [key, name]);
+    return inner.filter((name) => !(hasModel && name === "model")).map((name) => [key, name]);
   });
-  const others = written.filter((path) => keyAt(data, path) && !rows.some((row) => isSame(row.path, path)));
+  const others = writtenPaths.filter((path) => keyAt(data, path) && !rows.some((row) => isSame(row.path, path)));
   const lines = [
     ...rows.map((row) => ({ id: row.switch, path: row.path, value: get(data, row.path), row })),
     ...others.map((path) => ({ id: path.join("."), path, value: get(data, path), row: undefined })),
   ];
   // The ledgers and links come first, each with the settings that are its own.
-  const parts = lines.filter(({ path }) => PARTS.includes(String(path[0])) && path.length === 2);
+  const parts = lines.filter(({ path }) => LEDGERS_AND_LINKS.includes(String(path[0])) && path.length === 2);
   const ofParts = parts.flatMap((part) => [
     part,
-    ...lines.filter((one) => one !== part && within(part.path, one.path)),
+    ...lines.filter((line) => line !== part && isPathWithin(part.path, line.path)),
   ]);
   return [...ofParts, ...lines.filter((line) => !ofParts.includes(line))];
 }
@@ -99,48 +99,46 @@ export const modelPath = (data: Mapping | null, key: string): Path =>
 
 /** The slots of a model stand in the first sentence, and those of a ledger or a link in its own row. */
 export function hasSlots(data: Mapping | null, path: Path): boolean {
-  const isModel = MODELS.some((name) => isSame(modelPath(data, name), path));
+  const isModel = MODEL_KEYS.some((name) => isSame(modelPath(data, name), path));
   return !isModel && path.length <= 2 && keyAt(data, path) !== undefined;
 }
 
 export function pathsWithRows(story: Story): Path[] {
   return [
-    ...[["offices"], ["parties"], ...(story.data?.ledgers ? [] : MODELS.map((key) => modelPath(story.data, key)))],
+    ...[["offices"], ["parties"], ...(story.data?.ledgers ? [] : MODEL_KEYS.map((key) => modelPath(story.data, key)))],
     ...Object.keys(asMapping(get(story.data, ["holdings"]))).map((code) => ["holdings", code]),
-    ...[...settingsOf(story).filter(({ path }) => hasSlots(story.data, path)), ...eventsOf(story, story.now)].map(
-      ({ path }) => path,
-    ),
+    ...[
+      ...listSettingLines(story).filter(({ path }) => hasSlots(story.data, path)),
+      ...listEventLines(story, story.latest),
+    ].map(({ path }) => path),
   ];
 }
 
-export const hasProblem = (story: Story, path: Path) => story.problems.some((one) => within(path, one.path));
+export const hasProblem = (story: Story, path: Path) =>
+  story.problems.some((problem) => isPathWithin(path, problem.path));
 
 export function isOff(story: Story, { id, row }: Line): boolean {
   const off = switchedOff(story.data);
   return off.includes(id) || (row?.state === "with" && off.includes(row.offWith));
 }
 
-/** A step as the user wrote it. Its id and its time may be the workbench's doing. */
-export const gistOf = ({ value }: EventLine) => ({ ...value, id: "" });
+/** A step without its id, which the workbench may have added, for comparing it with an earlier version. */
+export const withoutId = ({ value }: EventLine) => ({ ...value, id: "" });
 
-/** The steps that neither touch the subject of the question, nor have changed the answer, nor were changed. */
-export function foldedOf(story: Story, events: EventLine[]): EventLine[] {
-  const earlier = eventsOf(story.pinned, null);
-  const restsOn = story.now?.answer.questions[0]?.restsOn.map((one) => one.switch) ?? [];
-  const right = story.now?.answer.questions[0]?.slots.right;
+/** The steps to collapse: those that the question does not concern, that never mattered and that were not edited. */
+export function listCollapsedSteps(story: Story, events: EventLine[]): EventLine[] {
+  const earlier = listEventLines(story.pinned, null);
+  const restsOn = story.latest?.answer.questions[0]?.restsOn.map((step) => step.switch) ?? [];
+  const right = story.latest?.answer.questions[0]?.slots.right;
   // The run counts the acts on related rights too. Those show once they change the answer.
   const isOnRight = ({ value }: EventLine) =>
-    !right || leaves(value).includes(right) || !Object.values(value).some((act) => get(act, ["right"]));
+    !right || listScalars(value).includes(right) || !Object.values(value).some((act) => get(act, ["right"]));
   const steps = events.filter(({ list }) => list === "steps");
-  const folded = steps.filter(
-    (line) =>
-      line.row &&
-      !(line.row.touches && isOnRight(line)) &&
-      !story.mattered.has(line.id) &&
-      !restsOn.includes(line.id) &&
-      !switchedOff(story.data).includes(line.id) &&
-      !hasProblem(story, line.path) &&
-      earlier.some((one) => one.id === line.id && isSame(gistOf(one), gistOf(line))),
-  );
-  return steps.length > MOST_UNFOLDED && folded.length > 1 ? folded : [];
+  const isIrrelevant = (line: EventLine) =>
+    line.row && !(line.row.touches && isOnRight(line)) && !story.mattered.has(line.id) && !restsOn.includes(line.id);
+  const isUntouched = (line: EventLine) =>
+    !switchedOff(story.data).includes(line.id) &&
+    earlier.some((original) => original.id === line.id && isSame(withoutId(original), withoutId(line)));
+  const collapsed = steps.filter((line) => isIrrelevant(line) && isUntouched(line) && !hasProblem(story, line.path));
+  return steps.length > MAX_STEPS_UNCOLLAPSED && collapsed.length > 1 ? collapsed : [];
 }

@@ -1,5 +1,5 @@
 // A link holds a whole story: `#name/1/` and the deflated text in base64. Browsers send no fragment to a server.
-import { MOST_TEXT_BYTES } from "./limits";
+import { MAX_TEXT_BYTES } from "./limits";
 
 export class TooLarge extends Error {}
 
@@ -11,7 +11,7 @@ export const fragmentOf = (name: string) => `#${encodeURIComponent(name)}`;
 export const CERTIFICATE_FRAGMENT = "#/certificate";
 export const START_FRAGMENT = "#/start";
 
-export async function linkTo(name: string, text: string): Promise<string> {
+export async function buildLink(name: string, text: string): Promise<string> {
   const deflated = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(deflated).arrayBuffer());
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -20,27 +20,27 @@ export async function linkTo(name: string, text: string): Promise<string> {
 }
 
 /** The text in a link. Throws TooLarge as soon as it has unpacked too much, and another error for a damaged link. */
-export async function unpacked(packed: string): Promise<string> {
-  if (packed.length > 2 * MOST_TEXT_BYTES) throw new TooLarge();
+export async function unpackLink(packed: string): Promise<string> {
+  if (packed.length > 2 * MAX_TEXT_BYTES) throw new TooLarge();
   const bytes = fromBase64(packed);
-  // A browser inflates each piece whole, and one byte can stand for a thousand.
-  let at = 0;
-  const pieces = new ReadableStream<BufferSource>({
+  // Feed small chunks: a browser inflates each chunk at once, and one byte can expand to a thousand.
+  let offset = 0;
+  const chunks = new ReadableStream<BufferSource>({
     pull(controller) {
-      if (at < bytes.length) controller.enqueue(bytes.subarray(at, (at += 1024)));
+      if (offset < bytes.length) controller.enqueue(bytes.subarray(offset, (offset += 1024)));
       else controller.close();
     },
   });
   let size = 0;
   const counted = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
-    transform(piece, controller) {
-      size += piece.length;
-      if (size > MOST_TEXT_BYTES) controller.terminate();
-      else controller.enqueue(piece);
+    transform(chunk, controller) {
+      size += chunk.length;
+      if (size > MAX_TEXT_BYTES) controller.terminate();
+      else controller.enqueue(chunk);
     },
   });
-  const inflated = pieces.pipeThrough(new DecompressionStream("deflate-raw")).pipeThrough(counted);
-  const whole = await new Response(inflated).arrayBuffer();
-  if (size > MOST_TEXT_BYTES) throw new TooLarge();
-  return new TextDecoder("utf-8", { fatal: true }).decode(whole);
+  const inflated = chunks.pipeThrough(new DecompressionStream("deflate-raw")).pipeThrough(counted);
+  const content = await new Response(inflated).arrayBuffer();
+  if (size > MAX_TEXT_BYTES) throw new TooLarge();
+  return new TextDecoder("utf-8", { fatal: true }).decode(content);
 }

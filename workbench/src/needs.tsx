@@ -1,21 +1,21 @@
 // The needs of a consortium as a short form. Like a story, it is only a view of its text.
 import { useState } from "preact/hooks";
 
-import { FIRST_FILINGS, write } from "./changes";
-import { ask } from "./dialog";
-import { firstValue, officeName } from "./options";
+import { DEFAULT_FILINGS, writeSlot } from "./changes";
+import { openDialog } from "./dialog";
+import { chooseInitialValue, officeName } from "./options";
 import { RowProblems } from "./problems";
 import type { Progress } from "./python";
 import { focus, showTab } from "./screen";
-import { OfficeTicks, Setting } from "./settings";
+import { OfficeCheckboxes, Setting } from "./settings";
 import { type Key, site } from "./site";
 import { Slot } from "./slots";
 import type { Story } from "./story";
 import { asMapping, drop, get, put } from "./text";
-import { keyLabel, local, lookUp, say } from "./words";
+import { keyLabel, localise, lookUp, say } from "./words";
 
-/** Further offices are folded, so that the needs stay in sight. */
-const MOST_SHOWN = 12;
+/** Further offices are collapsed, so that the needs stay in sight. */
+const MAX_VISIBLE_OFFICES = 12;
 
 /** The offices, the needs, and then what has a default: single keys, and each further group under its own heading. */
 export function NeedsForm({ story }: { story: Story }) {
@@ -58,9 +58,9 @@ export function NeedsForm({ story }: { story: Story }) {
           key !== "needs" && (
             <section key={key} class="needs">
               <h2>{keyLabel(key, "needs")}</h2>
-              {keys.map((one) => setting(one, key))}
+              {keys.map((member) => setting(member, key))}
               {get(story.data, [key]) !== undefined && (
-                <button class="quiet" onClick={() => write(story, [key], undefined)}>
+                <button class="quiet" onClick={() => writeSlot(story, [key], undefined)}>
                   {say("clear-group", { what: keyLabel(key, "needs") })}
                 </button>
               )}
@@ -74,11 +74,13 @@ export function NeedsForm({ story }: { story: Story }) {
 
 /** Offices, each with its filings in a year. */
 function Filings({ story, list, of }: { story: Story; list: string; of: Key }) {
-  const [isWhole, setWhole] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const codes = () => Object.keys(asMapping(get(story.data, [list])));
   const tick = (code: string) => {
-    const text = codes().includes(code) ? drop(story.text, [list, code]) : put(story.text, [list, code], FIRST_FILINGS);
-    // Without its key, the text would no longer be one of needs.
+    const text = codes().includes(code)
+      ? drop(story.text, [list, code])
+      : put(story.text, [list, code], DEFAULT_FILINGS);
+    // Keep the empty key: without it, the text would no longer be recognised as a needs file.
     story.edit(of.required && codes().join() === code ? put(story.text, [list], {}) : text);
   };
   const label = keyLabel(list, "needs");
@@ -87,21 +89,21 @@ function Filings({ story, list, of }: { story: Story; list: string; of: Key }) {
       <span>{label}</span>
       <p class="sentence" role="group" aria-label={label}>
         {codes()
-          .slice(0, isWhole ? undefined : MOST_SHOWN)
+          .slice(0, isExpanded ? undefined : MAX_VISIBLE_OFFICES)
           .map((code) => (
             <span key={code} class="detail">
               {officeName(story.data, code)}{" "}
               <Slot story={story} path={[list, code]} of={of} label={officeName(story.data, code)} />
             </span>
           ))}
-        {codes().length > MOST_SHOWN && (
-          <button class="quiet" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
-            {say(isWhole ? "fewer-offices" : "all-offices", { count: codes().length })}
+        {codes().length > MAX_VISIBLE_OFFICES && (
+          <button class="quiet" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+            {say(isExpanded ? "fewer-offices" : "all-offices", { count: codes().length })}
           </button>
         )}
         <button
           class="quiet"
-          onClick={() => ask(label, () => <OfficeTicks story={story} ticked={codes()} onTick={tick} />)}
+          onClick={() => openDialog(label, () => <OfficeCheckboxes story={story} ticked={codes()} onTick={tick} />)}
         >
           {say("choose-offices")}
         </button>
@@ -117,9 +119,9 @@ function Need({ story, of }: { story: Story; of: Key }) {
   const isSwitch = of.shape.is === "scalar" && of.shape.kind === "yes-no";
   const isTicked = value !== undefined && value !== "no";
   const label = keyLabel(of.key, "needs");
-  const [before, after] = (lookUp("sentences", `needs.${of.key}`) ?? `${local(of.meaning)}: {}`).split("{}");
+  const [before, after] = (lookUp("sentences", `needs.${of.key}`) ?? `${localise(of.meaning)}: {}`).split("{}");
   const tick = () =>
-    write(story, path, isTicked ? undefined : (get(story.original?.data, path) ?? firstValue(story, of)));
+    writeSlot(story, path, isTicked ? undefined : (get(story.original?.data, path) ?? chooseInitialValue(story, of)));
   return (
     <li class={isTicked ? "row need" : "row need none"} id={`need-${of.key}`}>
       <input type="checkbox" aria-label={say("need", { what: label })} checked={isTicked} onChange={tick} />
@@ -135,12 +137,12 @@ function Need({ story, of }: { story: Story; of: Key }) {
 
 /** Asks for advice, and then leads to its sheet. It stays one button, so that it keeps the focus. */
 export function AdviceButton({ story }: { story: Story }) {
-  const isBlocked = story.isAsked || story.problems.length > 0;
+  const isBlocked = story.isRunRequested || story.problems.length > 0;
   const press = () => {
     if (story.isAnswered) {
       showTab("page");
       focus("h1");
-    } else if (!isBlocked) story.ask();
+    } else if (!isBlocked) story.requestRun();
   };
   return (
     <p class="advise">
@@ -152,7 +154,7 @@ export function AdviceButton({ story }: { story: Story }) {
   );
 }
 
-/** Nobody knows how many runs advice will take, so there is no total. */
+/** The number of runs that advice will take is not known in advance, so there is no total. */
 export function adviceProgress({ done, trial }: Progress): string {
-  return `${say("runs-so-far", { done })} ${trial ? say("on-trial", { candidate: local(trial) }) : ""}`;
+  return `${say("runs-so-far", { done })} ${trial ? say("on-trial", { candidate: localise(trial) }) : ""}`;
 }

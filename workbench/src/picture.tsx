@@ -5,28 +5,30 @@ import { Missing, useMissing } from "./frame";
 import { screen, update } from "./screen";
 import { address } from "./site";
 import type { Story } from "./story";
-import { local, say } from "./words";
+import { localise, say } from "./words";
 
 /** The step or fault at the playhead, and where in the frame the bars end. */
 export const playhead = { row: "", barsPx: 0 };
 
-export function moveTo(id: string): void {
+export function movePlayhead(id: string): void {
   document.querySelector<HTMLIFrameElement>("#picture")?.contentWindow?.postMessage({ go: id }, "*");
 }
 
-/** With `isBar`, only the bar of the asked office, to look at. */
+/** With `isBar`, only the timeline bar of the office that is asked about, without controls. */
 export function Picture({ story, isBar }: { story: Story; isBar?: boolean }) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [loads, setLoads] = useState(0);
   const [tries, setTries] = useState(0);
   const missing = useMissing("picture.html", tries);
-  const [picture, before] = [story.now, story.before].map((run) => run?.answer.picture && local(run.answer.picture));
+  const [picture, before] = [story.latest, story.before].map(
+    (run) => run?.answer.picture && localise(run.answer.picture),
+  );
   useLayoutEffect(() => {
-    const drawn = isBar ? { picture, only: "bar" } : { picture, before: before ?? undefined };
-    if (picture) frame.current?.contentWindow?.postMessage(drawn, "*");
+    const message = isBar ? { picture, only: "bar" } : { picture, before: before ?? undefined };
+    if (picture) frame.current?.contentWindow?.postMessage(message, "*");
   }, [picture, before, loads, screen.language]);
   useEffect(() => {
-    const hear = ({ source, data }: MessageEvent<Record<string, unknown> | null>) => {
+    const onMessage = ({ source, data }: MessageEvent<Record<string, unknown> | null>) => {
       if (isBar || !frame.current || source !== frame.current.contentWindow) return;
       if (typeof data?.height === "number") frame.current.height = String(Math.ceil(data.height));
       if (typeof data?.bars === "number") playhead.barsPx = data.bars;
@@ -34,9 +36,9 @@ export function Picture({ story, isBar }: { story: Story; isBar?: boolean }) {
       playhead.row = data.row;
       update();
     };
-    addEventListener("message", hear);
+    addEventListener("message", onMessage);
     return () => {
-      removeEventListener("message", hear);
+      removeEventListener("message", onMessage);
       if (!isBar) playhead.row = "";
     };
   }, []);

@@ -1,26 +1,26 @@
-// A problem under the sentence that it is about, with the changes that may mend it.
-import type { Detail } from "./changes";
+// Shows an error under the sentence that it is about, with buttons for the edits that may fix it.
+import type { AddableKey } from "./changes";
 import { pathsWithRows } from "./lines";
-import { inStoryWords } from "./options";
+import { replaceIdsByNames } from "./options";
 import { screen, showTab } from "./screen";
 import { type Localized, site } from "./site";
 import type { Problem, Story } from "./story";
-import { get, offsetOf, type Path, within } from "./text";
-import { keyLabel, langOf, local, say } from "./words";
+import { get, toOffset, type Path, isPathWithin } from "./text";
+import { keyLabel, langOf, localise, say } from "./words";
 
 /** True if the story shows the problem beside its slot. */
 export function hasRow(story: Story, { path }: Problem): boolean {
   if (screen.tab !== "story") return false;
   if (story.isNeeds) return site.needs.some(({ key }) => key === path[0]) && (path[0] !== "needs" || path.length > 1);
-  return pathsWithRows(story).some((row) => within(row, path));
+  return pathsWithRows(story).some((row) => isPathWithin(row, path));
 }
 
-export function RowProblems({ story, path, details = [] }: { story: Story; path: Path; details?: Detail[] }) {
+export function RowProblems({ story, path, details = [] }: { story: Story; path: Path; details?: AddableKey[] }) {
   return story.problems.map(
     (problem, i) =>
-      within(path, problem.path) && (
+      isPathWithin(path, problem.path) && (
         <p key={i} class="problem" id={`problem-${i}`}>
-          <Said story={story} problem={problem} />
+          <ProblemText story={story} problem={problem} />
           {details
             .filter(({ key }) => problem.keys.includes(key.key))
             .map(({ key, add }) => (
@@ -33,16 +33,16 @@ export function RowProblems({ story, path, details = [] }: { story: Story; path:
   );
 }
 
-/** The problems of what only the text shows. */
+/** The errors that have no row in the form, because only the YAML shows what they are about. */
 export function OtherProblems({ story }: { story: Story }) {
   return story.problems.map((problem, i) => {
     return (
       !hasRow(story, problem) && (
         <p key={i} class="problem" id={`problem-${i}`}>
           {screen.tab === "yaml" ? (
-            <span lang={langOf(problem.inText)}>{local(problem.inText)}</span>
+            <span lang={langOf(problem.inText)}>{localise(problem.inText)}</span>
           ) : (
-            <Said story={story} problem={problem} />
+            <ProblemText story={story} problem={problem} />
           )}
           {problem.line > 0 && (
             <button class="quiet" onClick={() => showInText(story, problem)}>
@@ -55,13 +55,14 @@ export function OtherProblems({ story }: { story: Story }) {
   });
 }
 
-function Said({ story, problem: { message, suggestion, path } }: { story: Story; problem: Problem }) {
-  const key = path.findLast((one) => typeof one === "string");
+function ProblemText({ story, problem: { message, suggestion, path } }: { story: Story; problem: Problem }) {
+  const key = path.findLast((segment) => typeof segment === "string");
   if (key && get(story.data, path) === "") return <b>{say("empty-slot", { what: keyLabel(key) })}</b>;
-  const told = (text: Localized) => inStoryWords(story, local(text)).replace(/^./, (letter) => letter.toUpperCase());
+  const format = (text: Localized) =>
+    replaceIdsByNames(story, localise(text)).replace(/^./, (letter) => letter.toUpperCase());
   return (
     <span lang={langOf(message)}>
-      <b>{told(message)}</b> {told(suggestion)}
+      <b>{format(message)}</b> {format(suggestion)}
     </span>
   );
 }
@@ -71,6 +72,6 @@ function showInText({ text }: Story, { line, column, length }: Problem): void {
   const area = document.querySelector("textarea");
   if (!area) return;
   area.focus();
-  area.setSelectionRange(offsetOf(text, line, column), offsetOf(text, line, column + length));
+  area.setSelectionRange(toOffset(text, line, column), toOffset(text, line, column + length));
   area.scrollTop = (area.scrollHeight * line) / text.split("\n").length - area.clientHeight / 2;
 }

@@ -1,6 +1,6 @@
-// The page's side of the worker. Python cannot be interrupted, so to stop it is to start another.
+// The page's side of the Python worker. Python cannot be interrupted, so stopping it means starting a new worker.
 import { downloadText, NotServed } from "./download";
-import { LONGEST_SILENCE_AT_START_S, LONGEST_SILENCE_S } from "./limits";
+import { START_TIMEOUT_S, SILENCE_TIMEOUT_S } from "./limits";
 import { address, type Localized } from "./site";
 import type { Message, Request } from "./worker";
 
@@ -30,7 +30,7 @@ class Python {
 
   /** Start Python, unless it runs. After a failure, the next call tries again. */
   start(): Promise<Worker> {
-    this.started ??= newWorker().catch((error: unknown) => {
+    this.started ??= startWorker().catch((error: unknown) => {
       this.started = undefined;
       throw error instanceof NoResult ? error : new NoResult("unavailable", String(error));
     });
@@ -40,7 +40,7 @@ class Python {
   /** End the call that Python is working on. */
   stop = () => this.abort?.(new NoResult("stopped"));
 
-  /** Call a method of `Workbench`, after the calls before it. `onProgress` is first told when the work begins. */
+  /** Call a method of `Workbench`, after the calls before it. `onProgress` is first called when the work begins. */
   call<Result>(
     name: string,
     values: object,
@@ -61,14 +61,14 @@ class Python {
           worker.terminate();
           reject(why);
         };
-        const heard = (progress: Progress) => {
+        const reportProgress = (progress: Progress) => {
           clearTimeout(watchdog);
-          watchdog = window.setTimeout(() => this.abort?.(new NoResult("too-long")), LONGEST_SILENCE_S * 1000);
+          watchdog = window.setTimeout(() => this.abort?.(new NoResult("too-long")), SILENCE_TIMEOUT_S * 1000);
           onProgress(progress);
         };
         worker.onmessage = ({ data }: MessageEvent<Message>) => {
           if (data.is === "progress")
-            heard({ ...data, trial: data.trial ? (JSON.parse(data.trial) as Localized) : undefined });
+            reportProgress({ ...data, trial: data.trial ? (JSON.parse(data.trial) as Localized) : undefined });
           if (data.is === "result") resolve(data.json);
           // After an error, such as exhausted memory, this Python may be unusable.
           if (data.is === "error") this.abort?.(new NoResult("failed", data.cause));
@@ -78,7 +78,7 @@ class Python {
           this.abort?.(new NoResult("failed", event.message));
         };
         worker.postMessage(request);
-        heard({ done: 0, total: 0 });
+        reportProgress({ done: 0, total: 0 });
       });
     } catch (error) {
       this.started = undefined;
@@ -91,10 +91,10 @@ class Python {
 }
 
 export const python = new Python();
-/** It plays the hints, so that an edit never waits for one. It starts with the first hint that the build did not play. */
-export const secondPython = new Python();
+/** A second worker for the hints, so that an edit never waits for one. It starts with the first hint not prebuilt. */
+export const hintPython = new Python();
 
-function newWorker(): Promise<Worker> {
+function startWorker(): Promise<Worker> {
   let watchdog = 0;
   return new Promise<Worker>((resolve, reject) => {
     if (typeof WebAssembly === "undefined" || location.protocol === "file:") throw new NoResult("unavailable");
@@ -105,9 +105,9 @@ function newWorker(): Promise<Worker> {
       worker.terminate();
       reject(why);
     };
-    const heard = () => {
+    const resetWatchdog = () => {
       clearTimeout(watchdog);
-      watchdog = window.setTimeout(() => fail(new NoResult("no-start")), LONGEST_SILENCE_AT_START_S * 1000);
+      watchdog = window.setTimeout(() => fail(new NoResult("no-start")), START_TIMEOUT_S * 1000);
     };
     // The event does not tell a script that is missing from one that the browser cannot run.
     worker.onerror = (event) => {
@@ -118,10 +118,10 @@ function newWorker(): Promise<Worker> {
       );
     };
     worker.onmessage = ({ data }: MessageEvent<Message>) => {
-      if (data.is === "loading") heard();
+      if (data.is === "loading") resetWatchdog();
       if (data.is === "ready") resolve(worker);
       if (data.is === "unavailable" || data.is === "not-served") fail(new NoResult(data.is, data.cause));
     };
-    heard();
+    resetWatchdog();
   }).finally(() => clearTimeout(watchdog));
 }

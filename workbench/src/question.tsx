@@ -1,27 +1,27 @@
-// One question on one screen: the answer on the left, the story or its text on the right. And the links above it.
+// The screen of one story: the answer on the left, the form or the YAML on the right, and the toolbar above.
 import { useEffect, useErrorBoundary } from "preact/hooks";
 
-import { Answers, Head, Status } from "./answer";
-import { Asked } from "./asked";
-import { ask } from "./dialog";
+import { Answers, StickyAnswer, Status } from "./answer";
+import { QuestionHeading } from "./asked";
+import { openDialog } from "./dialog";
 import { Editor } from "./editor";
 import { NeedsForm } from "./needs";
 import { Report } from "./report";
-import { Saving, share } from "./saving";
+import { SaveMenu, share } from "./saving";
 import { focus, screen, showTab, type Tab } from "./screen";
 import type { Story } from "./story";
 import { say } from "./words";
 
 export function Question({ story }: { story: Story }) {
   const { tab } = screen;
-  useEffect(() => story.hintLater(), [story]);
+  useEffect(() => story.scheduleHints(), [story]);
   return (
     <main key={story.name} class={`question on-${tab}${story.isAnswered ? "" : " stale"}`}>
-      {tab === "page" ? <Page story={story} /> : <Answers story={story} />}
+      {tab === "page" ? <ReportPage story={story} /> : <Answers story={story} />}
       {tab !== "page" && (
         <div class="work">
           {tab === "story" ? (
-            <Sentences story={story} />
+            <StoryForm story={story} />
           ) : (
             <textarea
               aria-label={say("tab-yaml")}
@@ -33,24 +33,24 @@ export function Question({ story }: { story: Story }) {
           )}
         </div>
       )}
-      {tab !== "page" && <Head story={story} />}
+      {tab !== "page" && <StickyAnswer story={story} />}
     </main>
   );
 }
 
-function Page({ story }: { story: Story }) {
+function ReportPage({ story }: { story: Story }) {
   return (
     <div class="page">
-      <Asked story={story} />
+      <QuestionHeading story={story} />
       <Status story={story} />
-      {story.now && !story.isAnswered && <p class="none">{say("page-last")}</p>}
-      {story.now && <Report story={story} run={story.now} />}
+      {story.latest && !story.isAnswered && <p class="none">{say("page-last")}</p>}
+      {story.latest && <Report story={story} run={story.latest} />}
     </div>
   );
 }
 
-/** Whatever a text holds, the rest of the page stays, and with it the way to the text. */
-function Sentences({ story }: { story: Story }) {
+/** The form. If a text makes it throw, the rest of the page survives, so that the user can still reach the YAML. */
+function StoryForm({ story }: { story: Story }) {
   const [error, reset] = useErrorBoundary() as [unknown, () => void];
   useEffect(() => (error ? reset() : undefined), [story.text]);
   if (!story.data || error) return <p class="none">{say("only-yaml")}</p>;
@@ -73,7 +73,7 @@ export function Tools({ story }: { story: Story }) {
   };
   return (
     <>
-      {story.undone.length > 0 && (
+      {story.redoStack.length > 0 && (
         <button class="link" onClick={story.redo}>
           {say("redo")}
         </button>
@@ -81,7 +81,7 @@ export function Tools({ story }: { story: Story }) {
       <button class="link" onClick={() => void share(story)}>
         {say("share")}
       </button>
-      <button class="link" onClick={() => ask(say("save"), () => <Saving story={story} />)}>
+      <button class="link" onClick={() => openDialog(say("save"), () => <SaveMenu story={story} />)}>
         {say("save")}
       </button>
       {link("story")}

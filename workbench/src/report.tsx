@@ -5,15 +5,15 @@ import { downloadPage } from "./download";
 import { save } from "./files";
 import { Missing, useMissing } from "./frame";
 import { asNoResult, NoResult } from "./python";
-import { openStory, plainName } from "./route";
+import { openStory, sanitiseName } from "./route";
 import { screen, update } from "./screen";
 import { address } from "./site";
 import type { Run, Story } from "./story";
-import { own } from "./text";
-import { say, whyNoResult } from "./words";
+import { getOwn } from "./text";
+import { say, explainNoResult } from "./words";
 
-/** The HTML; or its address, where a page that was opened as a file may show it but not read it. */
-async function pageOf(story: Story, run: Run): Promise<string | URL | NoResult> {
+/** The report's HTML; or its URL, if the page was opened as a file and may show the report but not read it. */
+async function loadReport(story: Story, run: Run): Promise<string | URL | NoResult> {
   if (run !== story.original) return story.page(run, screen.language).catch(asNoResult);
   const shipped = new URL(address(`pages/${story.name}.${screen.language}.html`));
   if (shipped.protocol === "file:") return shipped;
@@ -26,21 +26,21 @@ export function Report({ story, run }: { story: Story; run: Run }) {
   const missing = useMissing("frame.html", tries);
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(() => {
-    const shown = new AbortController();
+    const mounted = new AbortController();
     setPage(null);
-    void pageOf(story, run).then((made) => shown.signal.aborted || setPage(made));
+    void loadReport(story, run).then((loaded) => mounted.signal.aborted || setPage(loaded));
     // The sheet of advice links to the scenarios that exclude a candidate.
-    const follow = ({ source, data }: MessageEvent<unknown>) => {
-      const text = source === frame.current?.contentWindow && own(run.answer.replays, String(data));
-      if (text) openStory(plainName(String(data).replace(/^.*\/|\..*$/g, "")), text);
+    const followLink = ({ source, data }: MessageEvent<unknown>) => {
+      const text = source === frame.current?.contentWindow && getOwn(run.answer.replays, String(data));
+      if (text) openStory(sanitiseName(String(data).replace(/^.*\/|\..*$/g, "")), text);
     };
-    addEventListener("message", follow, { signal: shown.signal });
-    return () => shown.abort();
+    addEventListener("message", followLink, { signal: mounted.signal });
+    return () => mounted.abort();
   }, [story, run, screen.language, tries]);
 
-  const again = () => setTries(tries + 1);
-  if (page instanceof NoResult) return <Missing why={page} onAgain={again} />;
-  if (missing) return <Missing why={missing} onAgain={again} />;
+  const retry = () => setTries(tries + 1);
+  if (page instanceof NoResult) return <Missing why={page} onAgain={retry} />;
+  if (missing) return <Missing why={missing} onAgain={retry} />;
   if (page === null) {
     return (
       <p class="none" role="status">
@@ -55,8 +55,8 @@ export function Report({ story, run }: { story: Story; run: Run }) {
 }
 
 export async function saveReport(story: Story, run: Run): Promise<void> {
-  const page = await pageOf(story, run);
-  if (page instanceof NoResult) update({ note: whyNoResult(page) });
+  const page = await loadReport(story, run);
+  if (page instanceof NoResult) update({ note: explainNoResult(page) });
   else if (typeof page === "string") save(`${story.name}.html`, page);
   else {
     // A browser saves no file by its address, and this page may not read it.

@@ -1,34 +1,34 @@
-// What the address shows: nothing is the front page, `#name` a story, `#name/1/...` a story that somebody shared,
-// `#/start` and `#/start/question` the start of one's own, and `#/certificate` the check of a certificate.
-import { MOST_TEXT_BYTES, sizeText } from "./limits";
-import { CERTIFICATE_FRAGMENT, fragmentOf, START_FRAGMENT, TooLarge, unpacked } from "./link";
+// Routing by URL fragment: none is the front page, `#name` a story, `#name/1/...` a story that somebody shared,
+// `#/start` and `#/start/question` begin a new story, and `#/certificate` verifies a certificate.
+import { MAX_TEXT_BYTES, formatSize } from "./limits";
+import { CERTIFICATE_FRAGMENT, fragmentOf, START_FRAGMENT, TooLarge, unpackLink } from "./link";
 import { focus, update } from "./screen";
 import { Story } from "./story";
 import { say } from "./words";
 
-/** A name that is one file on every computer. Ordinary names stay as they are, because the trace hash depends on them. */
-export function plainName(name: string): string {
+/** A valid file name on every system. Ordinary names stay as they are, because the trace hash depends on them. */
+export function sanitiseName(name: string): string {
   return name.replace(/[^\p{L}\p{M}\p{N} ._()+,&'-]|^[. ]/gu, "_").slice(-80) || "_";
 }
 
 export async function route(): Promise<void> {
-  if (pageAsked() !== "front") return show(null);
+  if (findRequestedPage() !== "front") return show(null);
   const [encoded = "", version, packed = ""] = location.hash.slice(1).split("/");
   try {
-    const name = encoded && plainName(decodeURIComponent(encoded));
+    const name = encoded && sanitiseName(decodeURIComponent(encoded));
     if (version === undefined) {
       show(name && Story.exists(name) ? Story.named(name) : null);
       if (name && !Story.exists(name)) update({ note: say("unknown-question") });
     } else {
-      const text = version === "1" ? await unpacked(packed) : "";
+      const text = version === "1" ? await unpackLink(packed) : "";
       if (!text.trim()) throw new Error("no story");
       history.replaceState(null, "", fragmentOf(name));
-      openStory(plainName(name), text);
+      openStory(sanitiseName(name), text);
     }
   } catch (error) {
     show(null);
     update({
-      note: error instanceof TooLarge ? say("large-link", { most: sizeText(MOST_TEXT_BYTES) }) : say("bad-link"),
+      note: error instanceof TooLarge ? say("large-link", { most: formatSize(MAX_TEXT_BYTES) }) : say("bad-link"),
     });
   }
 }
@@ -41,13 +41,13 @@ export function openStory(name: string, text: string): void {
   show(story);
 }
 
-function pageAsked() {
+function findRequestedPage() {
   if (location.hash === CERTIFICATE_FRAGMENT) return "certificate";
   return `${location.hash}/`.startsWith(`${START_FRAGMENT}/`) ? "start" : "front";
 }
 
 function show(story: Story | null): void {
-  const page = pageAsked();
+  const page = findRequestedPage();
   const starter = page === "start" ? location.hash.slice(START_FRAGMENT.length + 1) : "";
   update({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
   scrollTo(0, 0);

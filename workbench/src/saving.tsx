@@ -1,24 +1,24 @@
-// What leaves the page: a link, the scenario, its report, and its certificates.
+// Sharing and saving: a link, the scenario, its report, and its certificates.
 import { useEffect, useState } from "preact/hooks";
 
-import { ask, Pick } from "./dialog";
+import { openDialog, ChoiceButton } from "./dialog";
 import { save } from "./files";
-import { linkTo } from "./link";
+import { buildLink } from "./link";
 import { asNoResult, NoResult } from "./python";
 import { saveReport } from "./report";
 import type { Certificates } from "./site";
 import type { Run, Story } from "./story";
 import { entries } from "./text";
-import { local, say, whyNoResult } from "./words";
+import { localise, say, explainNoResult } from "./words";
 
 /** The link is also shown, because a page on plain HTTP, as in many intranets, has no clipboard. */
 export async function share(story: Story): Promise<void> {
-  const link = await linkTo(story.name, story.text);
+  const link = await buildLink(story.name, story.text);
   const isCopied = await navigator.clipboard?.writeText(link).then(
     () => true,
     () => false,
   );
-  ask(say("link"), () => (
+  openDialog(say("link"), () => (
     <>
       <input readOnly aria-label={say("link")} value={link} onFocus={(event) => event.currentTarget.select()} />
       <p>
@@ -28,49 +28,54 @@ export async function share(story: Story): Promise<void> {
   ));
 }
 
-export function Saving({ story }: { story: Story }) {
-  const run = story.isAnswered ? story.now : null;
+export function SaveMenu({ story }: { story: Story }) {
+  const run = story.isAnswered ? story.latest : null;
   const kind = story.isNeeds ? "needs" : "scenario";
   const right = run?.answer.questions[0]?.slots.right ?? run?.answer.rights[0]?.id;
-  const issues = entries(story.data, "steps").some((step) => step.certify);
+  const issuesCertificates = entries(story.data, "steps").some((step) => step.certify);
   const forget = () => {
     story.discard();
     if (!story.original) location.hash = "";
   };
   return (
     <div class="choices">
-      <Pick
+      <ChoiceButton
         name={say(`save-${kind}`)}
         about={say("about-text")}
         onPick={() => save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, story.text)}
       />
-      {run && <Pick name={say("save-page")} about={say("about-page")} onPick={() => void saveReport(story, run)} />}
+      {run && (
+        <ChoiceButton name={say("save-page")} about={say("about-page")} onPick={() => void saveReport(story, run)} />
+      )}
       {run?.answer.traceHash && right && (
-        <Pick
+        <ChoiceButton
           name={say("save-certificate")}
-          about={say(issues ? "about-issued" : "about-certified")}
+          about={say(issuesCertificates ? "about-issued" : "about-certified")}
           onPick={() =>
-            ask(say("save-certificate"), () => <Certified story={story} run={run} right={issues ? "" : right} />)
+            openDialog(say("save-certificate"), () => (
+              <CertificateFiles story={story} run={run} right={issuesCertificates ? "" : right} />
+            ))
           }
         />
       )}
       {story.isChanged && (
-        <Pick name={say(story.original ? "discard" : "forget")} about={say("about-kept")} onPick={forget} />
+        <ChoiceButton name={say(story.original ? "discard" : "forget")} about={say("about-kept")} onPick={forget} />
       )}
     </div>
   );
 }
 
 /** One button for each file, because a browser may refuse a second download of one click. */
-function Certified({ story, run, right }: { story: Story; run: Run; right: string }) {
-  const [made, setMade] = useState<Certificates | NoResult | null>(null);
-  useEffect(() => void story.certificates(run, right).catch(asNoResult).then(setMade), []);
-  if (!made || made instanceof NoResult) return <p role="status">{made ? whyNoResult(made) : say("working")}</p>;
+function CertificateFiles({ story, run, right }: { story: Story; run: Run; right: string }) {
+  const [certificates, setCertificates] = useState<Certificates | NoResult | null>(null);
+  useEffect(() => void story.certificates(run, right).catch(asNoResult).then(setCertificates), []);
+  if (!certificates || certificates instanceof NoResult)
+    return <p role="status">{certificates ? explainNoResult(certificates) : say("working")}</p>;
   return (
     <>
-      <p role="status">{made.problem ? local(made.problem) : say("about-run-keys")}</p>
+      <p role="status">{certificates.problem ? localise(certificates.problem) : say("about-run-keys")}</p>
       <p class="tools files">
-        {Object.entries(made.files).map(([name, text]) => (
+        {Object.entries(certificates.files).map(([name, text]) => (
           <button key={name} onClick={() => save(name, text)}>
             {name}
           </button>

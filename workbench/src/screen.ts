@@ -1,15 +1,15 @@
-// What the page shows apart from a story. `update` changes it and draws the page again.
+// The page's state apart from the story itself. `update` changes it and renders the page again.
 import type { ComponentChildren } from "preact";
 
 import { site } from "./site";
-import { stored } from "./storage";
+import { loadStored } from "./storage";
 
 export interface Dialog {
   title: string;
   Body: () => ComponentChildren;
 }
 
-const wanted = [stored("language"), ...navigator.languages.map((tag) => tag.split("-")[0])];
+const preferredLanguages = [loadStored("language"), ...navigator.languages.map((tag) => tag.split("-")[0])];
 
 const TABS = ["story", "page", "yaml"] as const;
 export type Tab = (typeof TABS)[number];
@@ -17,9 +17,9 @@ export type Tab = (typeof TABS)[number];
 /** story.ts adds the open story. */
 export interface Screen {
   language: string;
-  /** What is shown while no story is. */
+  /** The page that is shown while no story is open. */
   page: "front" | "start" | "certificate";
-  /** The question chosen on the start page. The address has it earlier, before its form gets the focus. */
+  /** The question chosen on the start page. The URL changes earlier, before the form gets the focus. */
   starter: string;
   tab: Tab;
   note: string;
@@ -28,7 +28,7 @@ export interface Screen {
 }
 
 export const screen: Screen = {
-  language: wanted.find((code) => code && Object.hasOwn(site.words, code)) ?? "en",
+  language: preferredLanguages.find((code) => code && Object.hasOwn(site.words, code)) ?? "en",
   page: "front",
   starter: "",
   tab: "story",

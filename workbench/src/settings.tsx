@@ -1,30 +1,38 @@
-// The setting of a story as sentences: who shares the register and how, what differs from the defaults, and the rest.
+// The settings of a story as sentences: which offices share the register, how, and what differs from the defaults.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 
-import { addInventedOffice, addParty, type Detail, detailsOf, keyAt, tickOffice, write } from "./changes";
-import { Law } from "./country";
-import { ask, closing, Pick, useSearch } from "./dialog";
-import { hasSlots, type Line, modelPath, MODELS, settingKeys } from "./lines";
-import { firstValue, officeName, officesOf, withoutInvented } from "./options";
-import { countryOf, findOffices } from "./offices";
+import {
+  addInventedOffice,
+  addParty,
+  type AddableKey,
+  listAddableKeys,
+  keyAt,
+  toggleOffice,
+  writeSlot,
+} from "./changes";
+import { LawOnFile } from "./country";
+import { openDialog, closeDialogThen, ChoiceButton, useSearch } from "./dialog";
+import { hasSlots, type Line, modelPath, MODEL_KEYS, settingKeys } from "./lines";
+import { chooseInitialValue, officeName, listOffices, withoutInvented } from "./options";
+import { getCountryName, findOffices } from "./offices";
 import { RowProblems } from "./problems";
-import { DetailMenu, More } from "./rows";
+import { DetailMenu, MoreButton } from "./rows";
 import { screen } from "./screen";
 import { type Key, site } from "./site";
-import { Details, filled, Slot, Typed } from "./slots";
+import { Details, fillTemplate, Slot, TypedSlot } from "./slots";
 import type { Story } from "./story";
-import { Hinted, offClass, Switch } from "./switch";
-import { asList, asMapping, drop, get, isSame, own, type Path, switchedOff, thrown } from "./text";
-import { keyLabel, langOf, listed, local, lookUp, optionLabel, say } from "./words";
+import { WithHint, offClass, Switch } from "./switch";
+import { asList, asMapping, drop, get, isSame, getOwn, type Path, switchedOff, withSwitchToggled } from "./text";
+import { keyLabel, langOf, formatList, localise, lookUp, optionLabel, say } from "./words";
 
-/** More offices are counted. */
-const MOST_NAMED = 3;
+/** More offices are only counted. */
+const MAX_NAMED_OFFICES = 3;
 
 /** The first sentence: the offices, and the models of their one ledger. */
 export function Consortium({ story }: { story: Story }) {
   const { data } = story;
-  const models = data?.ledgers ? [] : MODELS;
+  const models = data?.ledgers ? [] : MODEL_KEYS;
   const slot = (name: string) => {
     const path = modelPath(data, name);
     const key = keyAt(data, path);
@@ -36,7 +44,9 @@ export function Consortium({ story }: { story: Story }) {
   };
   return (
     <li class="consortium">
-      <p class="sentence">{filled(lookUp("sentences", data?.ledgers ? "setting.ledgers" : "setting") ?? "", slot)}</p>
+      <p class="sentence">
+        {fillTemplate(lookUp("sentences", data?.ledgers ? "setting.ledgers" : "setting") ?? "", slot)}
+      </p>
       {[["offices"], ...models.map((name) => modelPath(data, name))].map((path) => (
         <RowProblems key={path[0]} story={story} path={path} />
       ))}
@@ -46,26 +56,28 @@ export function Consortium({ story }: { story: Story }) {
 
 function Offices({ story }: { story: Story }) {
   if (typeof get(story.data, ["offices"]) === "string") {
-    return filled(lookUp("page", "office-count") ?? "", () => (
-      <Typed story={story} path={["offices"]} label={say("offices")} />
+    return fillTemplate(lookUp("page", "office-count") ?? "", () => (
+      <TypedSlot story={story} path={["offices"]} label={say("offices")} />
     ));
   }
-  const codes = officesOf(story.data);
+  const codes = listOffices(story.data);
   const names = codes.map((code) => officeName(story.data, code));
   const Ticks = () => (
-    <OfficeTicks story={story} ticked={officesOf(story.data)} onTick={(code) => tickOffice(story, code)}>
-      <Invent story={story} />
-    </OfficeTicks>
+    <OfficeCheckboxes story={story} ticked={listOffices(story.data)} onTick={(code) => toggleOffice(story, code)}>
+      <InventOfficeButton story={story} />
+    </OfficeCheckboxes>
   );
-  const isChanged = story.pinned && !isSame(codes, officesOf(story.pinned.data));
+  const isChanged = story.pinned && !isSame(codes, listOffices(story.pinned.data));
   return (
     <button
       id="offices"
       class={isChanged ? "slot changed" : "slot"}
-      title={listed(names)}
-      onClick={() => ask(say("pick-offices"), Ticks)}
+      title={formatList(names)}
+      onClick={() => openDialog(say("pick-offices"), Ticks)}
     >
-      {codes.length > MOST_NAMED || codes.length === 0 ? say("office-count", { count: codes.length }) : listed(names)}
+      {codes.length > MAX_NAMED_OFFICES || codes.length === 0
+        ? say("office-count", { count: codes.length })
+        : formatList(names)}
     </button>
   );
 }
@@ -74,39 +86,40 @@ function Offices({ story }: { story: Story }) {
 export function SettingRow({ story, line }: { story: Story; line: Line }) {
   const { path, row, value } = line;
   const key = hasSlots(story.data, path) ? keyAt(story.data, path) : undefined;
-  const label = key || !row ? labelOf(path) : local(row.name);
+  const label = key || !row ? formatPathLabel(path) : localise(row.name);
   const inner = key?.shape.is === "group" ? key.shape.keys : [];
-  const ofEntries = lookUp("sentences", `setting.${path[0]}.*`) ?? "";
-  const named = [...ofEntries.matchAll(/\{(\w+)/g)].map(([, name = ""]) => name);
-  const isWorded = named.length > 0 && inner.length > 0;
-  const worded = lookUp("settings", path.join("-")) ?? lookUp("settings", "other") ?? "";
+  const entryTemplate = lookUp("sentences", `setting.${path[0]}.*`) ?? "";
+  const templateKeys = [...entryTemplate.matchAll(/\{(\w+)/g)].map(([, name = ""]) => name);
+  const usesEntryTemplate = templateKeys.length > 0 && inner.length > 0;
+  const phrase = lookUp("settings", path.join("-")) ?? lookUp("settings", "other") ?? "";
+  const endsInValue = phrase.endsWith("}") && phrase.includes(":");
+  const phraseAsSentence =
+    phrase.replace(/^./, (letter) => letter.toUpperCase()) + (endsInValue ? "" : say("full-stop"));
   const template =
-    lookUp("sentences", `setting.${path.join(".")}`) ??
-    (isWorded ? ofEntries : undefined) ??
-    worded.replace(/^./, (letter) => letter.toUpperCase()) +
-      (worded.endsWith("}") && worded.includes(":") ? "" : say("full-stop"));
-  const details = key ? detailsOf(story, key.shape, path, key.default) : [];
+    lookUp("sentences", `setting.${path.join(".")}`) ?? (usesEntryTemplate ? entryTemplate : phraseAsSentence);
+  const details = key ? listAddableKeys(story, key.shape, path, key.default) : [];
   const slot = (name: string) => {
     if (name === "label") return label;
     if (name === "name") return path.at(-1);
-    const at = name && name !== "value" ? [...path, ...name.split(".")] : path;
-    const key = keyAt(story.data, at);
+    const slotPath = name && name !== "value" ? [...path, ...name.split(".")] : path;
+    const key = keyAt(story.data, slotPath);
     if (!key) return null;
     const isWord = key.shape.is !== "scalar";
-    const byDefault = isWord ? optionLabel(key.default) : /^\d/.test(key.default) ? key.default : say("by-default");
+    const literalDefault = /^\d/.test(key.default) ? key.default : say("by-default");
+    const byDefault = isWord ? optionLabel(key.default) : literalDefault;
     return (
       <Slot
         story={story}
-        path={at}
+        path={slotPath}
         of={key}
-        label={at === path ? label : keyLabel(key.key)}
+        label={slotPath === path ? label : keyLabel(key.key)}
         empty={byDefault}
         isOptional={!isWord && !key.required}
       />
     );
   };
-  const remove = closing(() => {
-    const text = switchedOff(story.data).includes(line.id) ? thrown(story.text, line.id) : story.text;
+  const remove = closeDialogThen(() => {
+    const text = switchedOff(story.data).includes(line.id) ? withSwitchToggled(story.text, line.id) : story.text;
     story.edit(drop(text, path));
   });
   const isRemovable = key && value !== undefined && !key.required;
@@ -119,45 +132,46 @@ export function SettingRow({ story, line }: { story: Story; line: Line }) {
   return (
     <li class={`setting ${offClass(story, line)}`} onFocusIn={() => story.mattered.add(line.id)}>
       <div role="group" aria-label={label}>
-        <Hinted story={story} line={line}>
+        <WithHint story={story} line={line}>
           <p class="sentence">
-            {key ? filled(template, slot) : row && local(row.said)}
-            {isWorded && (
-              <Details story={story} path={path} keys={inner} owner={String(path[0])} shown={["id", ...named]} />
+            {key ? fillTemplate(template, slot) : row && localise(row.said)}
+            {usesEntryTemplate && (
+              <Details story={story} path={path} keys={inner} owner={String(path[0])} shown={["id", ...templateKeys]} />
             )}
           </p>
-        </Hinted>
+        </WithHint>
       </div>
-      {(isRemovable || details.length > 0) && <More on={label} Body={Tools} />}
-      {row && story.now?.answer.switches.includes(line.id) && <Switch story={story} line={line} called={label} />}
+      {(isRemovable || details.length > 0) && <MoreButton on={label} Body={Tools} />}
+      {row && story.latest?.answer.switches.includes(line.id) && <Switch story={story} line={line} called={label} />}
       {key && <RowProblems story={story} path={path} details={details} />}
     </li>
   );
 }
 
 /** Such as "Agreeing, first leader" or "Link 2". */
-export function labelOf(path: Path): string {
+export function formatPathLabel(path: Path): string {
   const [first = "", ...inner] = path.map((name, depth) =>
     typeof name === "number" ? String(name + 1) : keyLabel(name, depth === 0 ? "scenario" : String(path[0])),
   );
   return inner.reduce((label, name) => say(/^\d+$/.test(name) ? "numbered" : "inside", { label, name }), first);
 }
 
-/** Every setting that the text could have too, under the key that it belongs to. */
+/** The menu of every setting that can be added to the text, each under the key that it belongs to. */
 export function SettingMenu({ story }: { story: Story }) {
   const { field, finds } = useSearch();
-  const offered = (key: Key): [Path, Detail][] => {
+  const offered = (key: Key): [Path, AddableKey][] => {
     const { shape } = key;
     const value = get(story.data, [key.key]);
-    if (story.data?.ledgers && MODELS.includes(key.key)) return [];
+    if (story.data?.ledgers && MODEL_KEYS.includes(key.key)) return [];
     // A group with a required key begins with that key.
     const isNew =
       value === undefined &&
       (shape.is === "group" ? shape.keys.some(({ required }) => required) : shape.is === "scalar");
-    const details = isNew ? [] : detailsOf(story, shape, [key.key], shape.is === "either" ? key.default : {});
+    const details = isNew ? [] : listAddableKeys(story, shape, [key.key], shape.is === "either" ? key.default : {});
     if (details.length > 0) return details.map((detail) => [[key.key, detail.key.key], detail]);
     const path = shape.is === "list" ? [key.key, asList(value).length] : [key.key];
-    const add = () => write(story, path, firstValue(story, shape.is === "list" ? { ...key, shape: shape.of } : key));
+    const add = () =>
+      writeSlot(story, path, chooseInitialValue(story, shape.is === "list" ? { ...key, shape: shape.of } : key));
     return shape.is === "list" || isNew ? [[[key.key], { key, add }]] : [];
   };
   return (
@@ -166,36 +180,44 @@ export function SettingMenu({ story }: { story: Story }) {
       <div class="choices">
         {settingKeys()
           .flatMap(offered)
-          .map(([path, { key, add }]) => ({ name: labelOf(path), about: key.meaning[screen.language], onPick: add }))
+          .map(([path, { key, add }]) => ({
+            name: formatPathLabel(path),
+            about: key.meaning[screen.language],
+            onPick: add,
+          }))
           .filter(({ name, about }) => finds(name, about))
           .map((pick) => (
-            <Pick key={pick.name} {...pick} />
+            <ChoiceButton key={pick.name} {...pick} />
           ))}
       </div>
     </>
   );
 }
 
-export function OfficeTicks(props: {
+export function OfficeCheckboxes(props: {
   story: Story;
   ticked: string[];
   onTick: (code: string) => void;
   children?: ComponentChildren;
 }) {
   const { story, ticked, onTick, children } = props;
-  const { field, sought, finds } = useSearch();
+  const { field, sought: query, finds } = useSearch();
   // Those that were ticked at the start come first, and no row moves while the dialog is open.
-  const [first] = useState(ticked);
+  const [initiallyTicked] = useState(ticked);
   const all = [
-    ...new Set([...first, ...ticked.filter((code) => !own(site.offices, code)), ...Object.keys(site.offices)]),
+    ...new Set([
+      ...initiallyTicked,
+      ...ticked.filter((code) => !getOwn(site.offices, code)),
+      ...Object.keys(site.offices),
+    ]),
   ];
-  const invented = all.filter((code) => !own(site.offices, code) && finds(code, officeName(story.data, code)));
+  const invented = all.filter((code) => !getOwn(site.offices, code) && finds(code, officeName(story.data, code)));
   return (
     <>
       {field}
       {children}
       <div class="ticks">
-        {(sought ? [...invented, ...findOffices(sought)] : all).map((code) => {
+        {(query ? [...invented, ...findOffices(query)] : all).map((code) => {
           const name = officeName(story.data, code);
           return (
             <label key={code}>
@@ -203,8 +225,8 @@ export function OfficeTicks(props: {
               <code>{code}</code>
               <span>
                 <b>{name}</b>
-                {countryOf(code) !== name && <small>{countryOf(code)}</small>}
-                <Law code={code} />
+                {getCountryName(code) !== name && <small>{getCountryName(code)}</small>}
+                <LawOnFile code={code} />
               </span>
             </label>
           );
@@ -214,11 +236,11 @@ export function OfficeTicks(props: {
   );
 }
 
-function Invent({ story }: { story: Story }) {
-  const free = site.inventedCodes.find((code) => !officesOf(story.data).includes(code));
+function InventOfficeButton({ story }: { story: Story }) {
+  const freeCode = site.inventedCodes.find((code) => !listOffices(story.data).includes(code));
   return (
-    free && (
-      <button class="quiet" onClick={() => addInventedOffice(story, free)}>
+    freeCode && (
+      <button class="quiet" onClick={() => addInventedOffice(story, freeCode)}>
         {say("add-invented")}
       </button>
     )
@@ -231,7 +253,7 @@ export function Parties({ story }: { story: Story }) {
       <span>{say("parties")}</span>
       <p class="sentence parties">
         {Object.keys(asMapping(get(story.data, ["parties"]))).map((id, i) => (
-          <Typed
+          <TypedSlot
             key={id}
             story={story}
             path={["parties", id, "name"]}
@@ -258,10 +280,12 @@ export function Setting(props: {
   children?: ComponentChildren;
 }) {
   const { story, of, path, label, isRemovable, children } = props;
-  const details = detailsOf(story, of.shape, path, of.default);
+  const details = listAddableKeys(story, of.shape, path, of.default);
   const Tools = () => (
     <>
-      {isRemovable && <button onClick={closing(() => write(story, path, undefined))}>✕ {say("remove")}</button>}
+      {isRemovable && (
+        <button onClick={closeDialogThen(() => writeSlot(story, path, undefined))}>✕ {say("remove")}</button>
+      )}
       <DetailMenu details={details} />
     </>
   );
@@ -282,7 +306,7 @@ export function Setting(props: {
         </p>
         {children}
       </div>
-      {(details.length > 0 || isRemovable) && <More on={label} Body={Tools} />}
+      {(details.length > 0 || isRemovable) && <MoreButton on={label} Body={Tools} />}
       <RowProblems story={story} path={path} details={details} />
     </div>
   );
@@ -303,15 +327,15 @@ export function Holdings({ story }: { story: Story }) {
           label={say("holdings", { office: officeName(story.data, code) })}
           isRemovable
         >
-          <RegisterRead story={story} office={code} />
+          <ImportSummary story={story} office={code} />
         </Setting>
       ))}
     </>
   );
 }
 
-function RegisterRead({ story, office }: { story: Story; office: string }) {
-  const read = story.now?.answer.registers.find((one) => one.office === office);
+function ImportSummary({ story, office }: { story: Story; office: string }) {
+  const read = story.latest?.answer.registers.find((register) => register.office === office);
   if (!read) return null;
   const { taken, refused, remarks } = read;
   return (
@@ -322,7 +346,7 @@ function RegisterRead({ story, office }: { story: Story; office: string }) {
       <ul>
         {remarks.map((remark, i) => (
           <li key={i} lang={langOf(remark)}>
-            {local(remark)}
+            {localise(remark)}
           </li>
         ))}
       </ul>

@@ -1,4 +1,4 @@
-// What `build.py` wrote into site.js, and the values that Python sends (ipchain/workbench/).
+// The types of what `build.py` writes into site.js, and of the values that Python sends (ipchain/workbench/).
 
 /** A text by language code. English is always there. */
 export interface Localized {
@@ -46,7 +46,7 @@ export interface StepLine {
   tone: "done" | "doubt" | "refused" | "open";
 }
 
-export interface Asked {
+export interface AnsweredQuestion {
   question: Localized;
   answer: Localized[];
   /** The answer in a word, a name or a day, and the rest of it. */
@@ -63,7 +63,7 @@ export interface Asked {
   unknown: Localized[];
 }
 
-/** What a run made of a setting, a step, a fault or a load. */
+/** A setting, step, fault or load, with its outcome in a run. `said` describes it in a sentence. */
 export interface Row {
   switch: string;
   kind: "setting" | "step" | "fault" | "load";
@@ -81,12 +81,12 @@ export interface Row {
   touches: boolean;
 }
 
-/** The answer to the first question after a switch is thrown. */
+/** The answer to the first question if one switch is toggled. */
 export interface Hint {
   finding: "decides" | "same" | "chance" | "differs" | "unplayable";
   differs: boolean;
   short: Localized | null;
-  /** The sentence under "But for", which is `name` and `then`; or why it cannot be played. */
+  /** The sentence under "But for", which is `name` followed by `then`; or why that variant cannot be run. */
   said: Localized;
   name: Localized;
   then: Localized;
@@ -98,8 +98,8 @@ export interface Differences {
   same: number;
 }
 
-/** What the build has played of a shipped story: its hints, and its answer with each single switch off. */
-export interface Played {
+/** What the build ran in advance for a shipped story: its hints, and its answer with each switch toggled (`thrown`). */
+export interface PrebuiltRuns {
   hints: Record<string, Hint>;
   thrown: Record<string, Answer>;
   picture: Localized | null;
@@ -110,7 +110,7 @@ export interface Answer {
   description: Localized;
   sentences: Localized[];
   register: "whole" | "split" | "broken" | "stalled";
-  questions: Asked[];
+  questions: AnsweredQuestion[];
   facts: [label: Localized, said: Localized][];
   basis: Localized | null;
   remarks: Localized[];
@@ -226,15 +226,15 @@ interface Site {
 declare const SITE: Site;
 export const site = SITE;
 
-export const shipped = (name: string) => site.questions.find((question) => question.name === name);
+export const findShipped = (name: string) => site.questions.find((question) => question.name === name);
 
 /** The address of a file of this folder. */
 export const address = (file: string) => new URL(`${file}?${site.build}`, location.href).href;
 
-declare const STORIES: Record<string, Played | undefined>;
+declare const STORIES: Record<string, PrebuiltRuns | undefined>;
 
-/** A script, because a page that was opened as a file may not fetch. Undefined if it does not arrive. */
-export function playedOf(name: string): Promise<Played | undefined> {
+/** Loaded as a script, because a page that was opened as a file may not fetch. Undefined if it does not arrive. */
+export function loadPrebuiltRuns(name: string): Promise<PrebuiltRuns | undefined> {
   return new Promise((resolve) => {
     const script = document.createElement("script");
     script.src = address(`stories/${name}.js`);

@@ -1,30 +1,41 @@
-// The slots of a sentence, drawn from the shapes of the format. Nothing here names an act or a fault.
+// The input fields ("slots") inside a sentence, rendered from the format's schema. No step or fault is named here.
 import { type ComponentChildren, Fragment } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import { withOffice, write } from "./changes";
+import { withOffice, writeSlot } from "./changes";
 import { OfficeSlot } from "./country";
-import { firstValue, formOf, needsMember, type Option, optionsOf } from "./options";
-import { quantityOf, shownQuantity } from "./quantities";
+import { chooseInitialValue, findWrittenForm, needsMember, type Option, listOptions } from "./options";
+import { parseQuantity, formatQuantity } from "./quantities";
 import { focus } from "./screen";
 import { type Key, type Shape, site } from "./site";
 import type { Story } from "./story";
-import { asList, asMapping, entries, get, idOf, isSame, leaves, own, type Path, within } from "./text";
+import {
+  asList,
+  asMapping,
+  entries,
+  get,
+  getEntryId,
+  isSame,
+  listScalars,
+  getOwn,
+  type Path,
+  isPathWithin,
+} from "./text";
 import { keyLabel, lookUp, notation, say } from "./words";
 
-interface Place {
+interface SlotTarget {
   story: Story;
   path: Path;
   label: string;
-  /** It can be taken away. */
+  /** The value can be removed. */
   isOptional?: boolean;
-  /** What it shows while nothing is written. */
+  /** The placeholder while the value is empty. */
   empty?: string;
   /** Where a new value goes, if not to `path`. */
   onWrite?: (value: string | undefined) => void;
 }
 
-interface SlotProps extends Place {
+interface SlotProps extends SlotTarget {
   of: Pick<Key, "key" | "verbs" | "shape">;
 }
 
@@ -37,23 +48,24 @@ export const slotId = (path: Path) => `slot-${path.map((key) => String(key).repl
 export function Slot(props: SlotProps) {
   const { story, path, of, label } = props;
   const value = get(story.data, path);
-  const shape = formOf(of.shape, value);
-  const options = optionsOf(story, shape, of.verbs);
+  const shape = findWrittenForm(of.shape, value);
+  const options = listOptions(story, shape, of.verbs);
   if (options) {
     const list = of.shape.is === "either" ? of.shape.forms.find((form) => form.is === "list") : undefined;
-    const canGrow = list && optionsOf(story, list.of)?.some((option) => option.value === value);
+    const canGrow = list && listOptions(story, list.of)?.some((option) => option.value === value);
     return (
       <>
         <Dropdown {...props} options={options} isMember={needsMember(shape)} />
-        {canGrow && <Plus {...props} item={list.of} />}
+        {canGrow && <AddItemButton {...props} item={list.of} />}
       </>
     );
   }
   if (shape.is === "group") return <Details story={story} path={path} keys={shape.keys} owner={of.key} />;
   if (shape.is === "keyed") return <Pairs {...props} name={shape.key} item={shape.of} />;
-  if (shape.is === "scalar") return <Typed {...props} example={shape.example} kind={shape.kind} />;
-  if (shape.is !== "list") return <Typed {...props} />;
-  if (shape.of.is === "scalar" && !optionsOf(story, shape.of)) return <Typed {...props} kind={shape.of.kind} isList />;
+  if (shape.is === "scalar") return <TypedSlot {...props} example={shape.example} kind={shape.kind} />;
+  if (shape.is !== "list") return <TypedSlot {...props} />;
+  if (shape.of.is === "scalar" && !listOptions(story, shape.of))
+    return <TypedSlot {...props} kind={shape.of.kind} isList />;
   const items = asList(value);
   return (
     <>
@@ -69,12 +81,12 @@ export function Slot(props: SlotProps) {
           />
         </Fragment>
       ))}
-      {shape.of.is !== "list" && <Plus {...props} item={shape.of} />}
+      {shape.of.is !== "list" && <AddItemButton {...props} item={shape.of} />}
     </>
   );
 }
 
-/** The keys of a group that are written or required, each after its label. `shown` stand elsewhere. */
+/** The keys of a group that are written or required, each after its label. The keys in `shown` appear elsewhere. */
 export function Details(props: { story: Story; path: Path; keys: Key[]; owner?: string; shown?: string[] }) {
   const { story, path, keys, owner, shown = [] } = props;
   const isWritten = (key: Key) => get(story.data, [...path, key.key]) !== undefined;
@@ -97,37 +109,43 @@ export function Details(props: { story: Story; path: Path; keys: Key[]; owner?: 
     ));
 }
 
-/** With `isMember`, it names an office, and finds any. One that must be a member joins the story. */
-function Dropdown(props: Place & { options: Option[]; isMember?: boolean }) {
+/** If `isMember` is defined, the slot names an office and can search for any. If it is true, that office joins. */
+function Dropdown(props: SlotTarget & { options: Option[]; isMember?: boolean }) {
   const { story, path, label, isOptional, empty, isMember, onWrite } = props;
-  const state = stateOf(story, path);
-  const value = leaves(get(story.data, path)).join(", ");
+  const state = getSlotState(story, path);
+  const value = listScalars(get(story.data, path)).join(", ");
   const options = isOptional ? [...props.options, { value: LEAVE_OUT, label: say("leave-out") }] : props.options;
   const onPick = (picked: string) => {
     const written = picked === LEAVE_OUT ? undefined : picked;
     if (onWrite) onWrite(written);
-    else write(story, path, written, isMember && own(site.offices, picked) ? withOffice(story, picked) : story.text);
+    else
+      writeSlot(
+        story,
+        path,
+        written,
+        isMember && getOwn(site.offices, picked) ? withOffice(story, picked) : story.text,
+      );
   };
   if (isMember === undefined) return <Select {...state} {...{ label, value, empty, options, onPick }} />;
-  const shown = options.find((option) => option.value === value)?.label ?? value;
+  const text = options.find((option) => option.value === value)?.label ?? value;
   const about = isMember ? say("office-joins") : undefined;
-  return <OfficeSlot {...state} {...{ label, shown, options, about, onPick }} placeholder={empty} />;
+  return <OfficeSlot {...state} {...{ label, shown: text, options, about, onPick }} placeholder={empty} />;
 }
 
-type Control = Partial<ReturnType<typeof stateOf>> & { label: string; value: string; empty?: string };
+type Control = Partial<ReturnType<typeof getSlotState>> & { label: string; value: string; empty?: string };
 
-/** A native drop-down lies unseen over its label, so that the slot is exactly as wide as its word, or as `shown`. */
+/** An invisible native drop-down covers its label, so that the slot is exactly as wide as its word, or as `shown`. */
 export function Select(props: Control & { options: Option[]; shown?: string; onPick: (value: string) => void }) {
   const { mark = "", control, label, value, empty, options, onPick } = props;
   const chosen = options.find((option) => option.value === value);
-  const shown = props.shown ?? chosen?.label ?? (value || empty || "…");
+  const text = props.shown ?? chosen?.label ?? (value || empty || "…");
   return (
     <span class={`slot dropdown ${mark}`}>
-      <span aria-hidden="true">{shown}</span>
+      <span aria-hidden="true">{text}</span>
       <select {...control} aria-label={label} value={value} onChange={(event) => onPick(event.currentTarget.value)}>
         {!chosen && (
           <option value={value} hidden>
-            {shown}
+            {text}
           </option>
         )}
         {options.map((option) => (
@@ -140,37 +158,37 @@ export function Select(props: Control & { options: Option[]; shown?: string; onP
   );
 }
 
-/** `shown` hides a part of the value. */
-export function Typed(
-  props: Place & { example?: string; kind?: string; isList?: boolean; shown?: (value: string) => string },
+/** A slot whose value is typed. `shown` converts the value for display. */
+export function TypedSlot(
+  props: SlotTarget & { example?: string; kind?: string; isList?: boolean; shown?: (value: string) => string },
 ) {
   const { story, path, label, isOptional, example = "", kind = "", isList, empty, onWrite } = props;
   const isQuantity = QUANTITIES.includes(kind);
-  const { shown = (value) => (isQuantity ? shownQuantity(value, notation()) : value) } = props;
-  const written = (text: string) => (isQuantity ? quantityOf(text, notation()) : text);
-  const done = (text: string) => {
-    const value = !text && isOptional ? undefined : written(text);
+  const { shown: format = (value) => (isQuantity ? formatQuantity(value, notation()) : value) } = props;
+  const parse = (text: string) => (isQuantity ? parseQuantity(text, notation()) : text);
+  const commit = (text: string) => {
+    const value = !text && isOptional ? undefined : parse(text);
     if (onWrite) onWrite(value);
-    else write(story, path, isList ? value?.split(/\s*[,，、]\s*/).filter(Boolean) : value);
+    else writeSlot(story, path, isList ? value?.split(/\s*[,，、]\s*/).filter(Boolean) : value);
   };
   return (
     <Field
-      {...stateOf(story, path)}
+      {...getSlotState(story, path)}
       label={label}
-      value={leaves(get(story.data, path)).map(shown).join(", ")}
-      empty={empty && shown(empty)}
-      example={shown(example)}
-      onDone={done}
+      value={listScalars(get(story.data, path)).map(format).join(", ")}
+      empty={empty && format(empty)}
+      example={format(example)}
+      onDone={commit}
     />
   );
 }
 
-/** A text field as wide as its text. It is written when it is left, or on Enter. Until it is used, it shows `brief`. */
+/** A text field as wide as its text, which commits on blur or Enter. Until it has the focus, it shows `brief`. */
 export function Field(props: Control & { example?: string; brief?: string; onDone: (text: string) => void }) {
   const { mark = "", control, label, value, empty = "…", example, brief, onDone } = props;
   const [typed, setTyped] = useState<string | null>(null);
   useLayoutEffect(() => setTyped(null), [value]);
-  const done = (text: string) => {
+  const commit = (text: string) => {
     setTyped(null);
     if (text !== value) onDone(text);
   };
@@ -184,26 +202,26 @@ export function Field(props: Control & { example?: string; brief?: string; onDon
         placeholder={empty}
         value={typed ?? value}
         onInput={(event) => setTyped(event.currentTarget.value)}
-        onChange={(event) => done(event.currentTarget.value.trim())}
+        onChange={(event) => commit(event.currentTarget.value.trim())}
       />
     </span>
   );
 }
 
-/** A sentence of the language files, with something in the place of each `{name}`. */
-export function filled(template: string, fill: (name: string) => ComponentChildren): ComponentChildren {
+/** Render a template of the language files, replacing each `{name}` by what `fill` returns. */
+export function fillTemplate(template: string, fill: (name: string) => ComponentChildren): ComponentChildren {
   return template.split(/\{(.*?)\}/).map((part, i) => (i % 2 ? <Fragment key={part}>{fill(part)}</Fragment> : part));
 }
 
 /** Adds the next free choice to a list, or makes a list of a single value. In a list of lists, none is used twice. */
-function Plus({ story, path, of, label, item }: SlotProps & { item: Shape }) {
+function AddItemButton({ story, path, of, label, item }: SlotProps & { item: Shape }) {
   const value = get(story.data, path);
   const items = typeof value === "string" ? [value] : asList(value);
-  const taken = leaves(typeof path.at(-1) === "number" ? get(story.data, path.slice(0, -1)) : value);
-  const next = firstValue(story, { ...of, shape: item }, taken);
+  const taken = listScalars(typeof path.at(-1) === "number" ? get(story.data, path.slice(0, -1)) : value);
+  const next = chooseInitialValue(story, { ...of, shape: item }, taken);
   const add = () => {
-    if (Array.isArray(value)) write(story, [...path, items.length], next);
-    else write(story, path, [...items, next]);
+    if (Array.isArray(value)) writeSlot(story, [...path, items.length], next);
+    else writeSlot(story, path, [...items, next]);
     focus(`#${slotId([...path, items.length])}`);
   };
   return next === "" ? null : <PlusButton label={label} onClick={add} />;
@@ -218,45 +236,49 @@ const PlusButton = ({ label, onClick }: { label: string; onClick: () => void }) 
 /** A value for each of some offices or words, such as ballots. */
 function Pairs({ story, path, of, label, name, item }: SlotProps & { name: Shape; item: Shape }) {
   const written = Object.keys(asMapping(get(story.data, path)));
-  const names = optionsOf(story, name) ?? [];
+  const names = listOptions(story, name) ?? [];
   const next = names.find((option) => !written.includes(option.value));
   const inner = { ...of, shape: item };
   return (
     <>
       {written.map((key) => {
-        const called = names.find((option) => option.value === key)?.label ?? key;
+        const keyName = names.find((option) => option.value === key)?.label ?? key;
         return (
           <span key={key} class="detail">
-            {called} <Slot story={story} path={[...path, key]} of={inner} label={called} isOptional />
+            {keyName} <Slot story={story} path={[...path, key]} of={inner} label={keyName} isOptional />
           </span>
         );
       })}
       {next && (
-        <PlusButton label={label} onClick={() => write(story, [...path, next.value], firstValue(story, inner))} />
+        <PlusButton
+          label={label}
+          onClick={() => writeSlot(story, [...path, next.value], chooseInitialValue(story, inner))}
+        />
       )}
     </>
   );
 }
 
-/** Whether the slot is wrong, or differs from the run from which changes are counted. */
-export function stateOf(story: Story, path: Path) {
+/** The class and attributes of a slot: whether it has an error, or differs from the pinned run. */
+export function getSlotState(story: Story, path: Path) {
   const value = get(story.data, path);
-  const isMissed = (at: Path, keys: string[]) =>
-    value === undefined && within(path.slice(0, 2), at) && keys.includes(String(path.at(-1)));
-  const problem = story.problems.findIndex((one) => within(path, one.path) || isMissed(one.path, one.keys));
+  const isReportedMissing = (problemPath: Path, keys: string[]) =>
+    value === undefined && isPathWithin(path.slice(0, 2), problemPath) && keys.includes(String(path.at(-1)));
+  const problemIndex = story.problems.findIndex(
+    (candidate) => isPathWithin(path, candidate.path) || isReportedMissing(candidate.path, candidate.keys),
+  );
   const id = slotId(path);
-  if (problem >= 0) {
-    return { mark: "wrong", control: { id, "aria-invalid": true, "aria-describedby": `problem-${problem}` } };
+  if (problemIndex >= 0) {
+    return { mark: "wrong", control: { id, "aria-invalid": true, "aria-describedby": `problem-${problemIndex}` } };
   }
   const before = story.pinned?.data;
   const [list, i, ...inside] = path;
-  const placeBefore = (name: string, at: number) => {
-    const row = idOf(name, asMapping(get(story.data, [name, at])), at);
-    return [name, entries(before ?? null, name).findIndex((one, j) => idOf(name, one, j) === row), ...inside];
+  const findPinnedPath = (name: string, index: number) => {
+    const row = getEntryId(name, asMapping(get(story.data, [name, index])), index);
+    return [name, entries(before ?? null, name).findIndex((entry, j) => getEntryId(name, entry, j) === row), ...inside];
   };
-  const was = get(
-    before,
-    (list === "steps" || list === "faults") && typeof i === "number" ? placeBefore(list, i) : path,
-  );
-  return { mark: before && value !== undefined && !isSame(was, value) ? "changed" : "", control: { id } };
+  const isInEvent = (list === "steps" || list === "faults") && typeof i === "number";
+  const pinnedValue = get(before, isInEvent ? findPinnedPath(list, i) : path);
+  const isChanged = before && value !== undefined && !isSame(pinnedValue, value);
+  return { mark: isChanged ? "changed" : "", control: { id } };
 }

@@ -3,7 +3,7 @@
 /** Several workbenches can share a host. */
 const PREFIX = `ipchain:${location.pathname.replace(/[^/]*$/, "")}:`;
 
-function attempt<T>(use: (storage: Storage) => T): T | null {
+function tryStorage<T>(use: (storage: Storage) => T): T | null {
   try {
     return use(localStorage);
   } catch {
@@ -11,15 +11,15 @@ function attempt<T>(use: (storage: Storage) => T): T | null {
   }
 }
 
-export const stored = (key: string) => attempt((storage) => storage.getItem(PREFIX + key));
+export const loadStored = (key: string) => tryStorage((storage) => storage.getItem(PREFIX + key));
 
 export function store(key: string, text: string | null): void {
-  attempt((storage) => (text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text)));
+  tryStorage((storage) => (text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text)));
 }
 
-/** What follows this beginning in the stored keys. */
-export function storedUnder(beginning: string): string[] {
-  const keys = attempt((storage) => Object.keys(storage)) ?? [];
-  const whole = PREFIX + beginning;
-  return keys.flatMap((key) => (key.startsWith(whole) ? [key.slice(whole.length)] : [])).sort();
+/** List the stored keys that start with `beginning`, without it. */
+export function listStoredKeys(beginning: string): string[] {
+  const keys = tryStorage((storage) => Object.keys(storage)) ?? [];
+  const fullPrefix = PREFIX + beginning;
+  return keys.flatMap((key) => (key.startsWith(fullPrefix) ? [key.slice(fullPrefix.length)] : [])).sort();
 }

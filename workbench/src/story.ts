@@ -1,22 +1,32 @@
-// One story. Its text is the only state: everything else here is what Python made of that text, or of an earlier one.
-import { COMPARED_SEEDS, LONGEST_RUN_S, MOST_TEXT_BYTES, sizeText } from "./limits";
+// One open scenario. Its text is the only state: all else is Python's result for that text, or for an earlier one.
+import { COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
 import { fromBase64 } from "./link";
-import { asNoResult, type Files, NoResult, type Progress, python, secondPython } from "./python";
+import { asNoResult, type Files, NoResult, type Progress, python, hintPython } from "./python";
 import { screen, update } from "./screen";
 import {
   type Answer,
   type Certificates,
   type Differences,
   type Hint,
-  type Played,
-  playedOf,
+  type PrebuiltRuns,
+  loadPrebuiltRuns,
   type Question,
   type Reply,
-  shipped,
+  findShipped,
   type SlotError,
 } from "./site";
-import { store, stored, storedUnder } from "./storage";
-import { isSame, type Mapping, offsetOf, own, type Path, pathsAt, read, switchedOff, thrown } from "./text";
+import { store, loadStored, listStoredKeys } from "./storage";
+import {
+  isSame,
+  type Mapping,
+  toOffset,
+  getOwn,
+  type Path,
+  pathsAt,
+  parseValues,
+  switchedOff,
+  withSwitchToggled,
+} from "./text";
 import { say } from "./words";
 
 declare module "./screen" {
@@ -30,7 +40,7 @@ export interface Run {
   data: Mapping | null;
   files: Files;
   answer: Answer;
-  /** By switch. They belong to the run, so that none outlasts an edit. */
+  /** By switch. They belong to the run, so that none survives an edit. */
   hints: Map<string, Hint>;
 }
 
@@ -38,19 +48,19 @@ export interface Problem extends SlotError {
   path: Path;
 }
 
-/** Typing is played after such a pause. */
-const PAUSE_MS = 300;
+/** A run starts this long after the last keystroke. */
+const TYPING_PAUSE_MS = 300;
 /** Keystrokes without such a pause between them are undone together. */
 const BURST_MS = 1500;
-/** A change ends the run before it once that is this old: a new Python takes about as long. */
+/** An edit cancels the run in progress once that is this old: starting a new Python takes about as long. */
 const PATIENCE_MS = 5000;
 
 /** Hints begin after such a pause, because a further edit would make them useless. */
 const HINT_PAUSE_MS = 1000;
-/** Undo and switches find so many earlier runs without Python. */
-const MOST_KEPT = 40;
+/** This many earlier runs are cached, so that Undo and the switches need no new run. */
+const MAX_CACHED_RUNS = 40;
 
-const opened = new Map<string, Story>();
+const openStories = new Map<string, Story>();
 
 export class Story {
   text = "";
@@ -59,9 +69,9 @@ export class Story {
   files: Files = new Map();
   /** The shipped question's run, the latest one, and the one from which changes are counted. */
   readonly original: Run | null = null;
-  now: Run | null = null;
+  latest: Run | null = null;
   pinned: Run | null = null;
-  /** The switches that have changed the answer, or were used. Their rows are not folded any more. */
+  /** The switches that have changed the answer, or were used. Their rows are no longer collapsed. */
   readonly mattered = new Set<string>();
   /** Why the hints of the latest run are incomplete. */
   hintFailure: NoResult | null = null;
@@ -69,18 +79,18 @@ export class Story {
   /** Set while Python starts or works for this story. */
   work: "starting" | Progress | null = null;
   failure: NoResult | null = null;
-  readonly undone: string[] = [];
-  readonly earlier: string[] = [];
+  readonly redoStack: string[] = [];
+  readonly undoStack: string[] = [];
 
-  /** Advice takes long, so changed needs are only checked until the user asks for it. */
-  isAsked = false;
+  /** True once the user has requested a run. Advice is slow, so an edited needs file is only validated until then. */
+  isRunRequested = false;
 
   private typedAt = -Infinity;
   private beganAt = 0;
   private timer = 0;
   private isHinting = false;
   private runs: Run[] = [];
-  private played: Played | undefined;
+  private prebuilt: PrebuiltRuns | undefined;
   private readonly loading: Promise<void> | undefined;
 
   private constructor(
@@ -90,7 +100,7 @@ export class Story {
     if (question) {
       this.files = new Map(Object.entries(question.files).map(([file, base64]) => [file, fromBase64(base64)]));
       this.text = question.text;
-      this.data = read(this.text);
+      this.data = parseValues(this.text);
       this.original = {
         text: this.text,
         data: this.data,
@@ -98,28 +108,29 @@ export class Story {
         answer: question.answer,
         hints: new Map(),
       };
-      this.now = this.pinned = this.original;
-      if (question.answer.switches.length > 0) this.loading = patiently(this.load(this.original));
+      this.latest = this.pinned = this.original;
+      if (question.answer.switches.length > 0) this.loading = withTimeout(this.load(this.original));
     }
   }
 
   /** The story of this name as it was left: shipped, kept in this browser, or empty. */
   static named(name: string): Story {
-    let story = opened.get(name);
+    let story = openStories.get(name);
     if (!story) {
-      opened.set(name, (story = new Story(name, shipped(name))));
-      story.edit(stored(`story:${name}`) ?? story.text);
+      openStories.set(name, (story = new Story(name, findShipped(name))));
+      story.edit(loadStored(`story:${name}`) ?? story.text);
     }
     return story;
   }
 
   /** The names of the stories that differ from what is shipped. */
-  static changed = () => storedUnder("story:");
+  static changed = () => listStoredKeys("story:");
 
-  static exists = (name: string) => Boolean(shipped(name) || opened.get(name)?.text || stored(`story:${name}`));
+  static exists = (name: string) =>
+    Boolean(findShipped(name) || openStories.get(name)?.text || loadStored(`story:${name}`));
 
   get isAnswered(): boolean {
-    return this.isOf(this.now);
+    return this.matchesText(this.latest);
   }
 
   /** By the rule of `is_needs` in Python. */
@@ -131,72 +142,72 @@ export class Story {
     return this.text !== (this.original?.text ?? "");
   }
 
-  /** The earliest run since `pinned` that was asked what is asked now, unless that is the latest run itself. */
+  /** The earliest run since `pinned` that answered the current question, unless that is the latest run itself. */
   get before(): Run | undefined {
-    const asked = (run: Run | null) => run?.answer.questions.slice(0, 1).map(({ kind, slots }) => [kind, slots]);
-    const first = [this.pinned, ...this.runs].find((run) => run && isSame(asked(run), asked(this.now)));
-    return first && first !== this.now ? first : undefined;
+    const getQuestion = (run: Run | null) => run?.answer.questions.slice(0, 1).map(({ kind, slots }) => [kind, slots]);
+    const first = [this.pinned, ...this.runs].find((run) => run && isSame(getQuestion(run), getQuestion(this.latest)));
+    return first && first !== this.latest ? first : undefined;
   }
 
-  /** Only while the run is that of the text. */
-  hint = (name: string) => (this.isAnswered ? this.now?.hints.get(name) : undefined);
+  /** A switch's hint, only while the latest run is that of the current text. */
+  hint = (name: string) => (this.isAnswered ? this.latest?.hints.get(name) : undefined);
 
-  throwSwitch(name: string): void {
+  toggleSwitch(name: string): void {
     this.mattered.add(name);
-    this.edit(thrown(this.text, name));
+    this.edit(withSwitchToggled(this.text, name));
   }
 
-  /** Take a text from outside. Unless it goes by the name of a shipped story, its changes count from here. */
+  /** Load a text from a file or link. Unless it has a shipped story's name, edits are counted from here. */
   open(text: string): void {
-    if (text !== this.text && !this.original) this.forget();
+    if (text !== this.text && !this.original) this.resetRuns();
     this.edit(text);
   }
 
   edit(text: string, { isTyping = false } = {}): void {
     if (text === this.text) return;
-    if (new Blob([text]).size > MOST_TEXT_BYTES) {
-      return update({ note: say("large-text", { most: sizeText(MOST_TEXT_BYTES) }) });
+    if (new Blob([text]).size > MAX_TEXT_BYTES) {
+      return update({ note: say("large-text", { most: formatSize(MAX_TEXT_BYTES) }) });
     }
     const continues = isTyping && performance.now() - this.typedAt < BURST_MS;
     this.typedAt = isTyping ? performance.now() : -Infinity;
-    if (!continues && this.text) this.earlier.push(this.text);
-    this.undone.length = 0;
-    this.become(text, isTyping ? PAUSE_MS : 0);
+    if (!continues && this.text) this.undoStack.push(this.text);
+    this.redoStack.length = 0;
+    this.setText(text, isTyping ? TYPING_PAUSE_MS : 0);
   }
 
-  undo = () => this.travel(this.earlier, this.undone);
-  redo = () => this.travel(this.undone, this.earlier);
+  undo = () => this.moveInHistory(this.undoStack, this.redoStack);
+  redo = () => this.moveInHistory(this.redoStack, this.undoStack);
 
   /** Back to the shipped text, or to none. This can be undone while the page is open. */
   discard(): void {
-    this.forget();
+    this.resetRuns();
     this.edit(this.original?.text ?? "");
   }
 
   attach(name: string, bytes: Uint8Array): void {
     this.files = new Map([...this.files, [name, bytes]]);
-    this.become(this.text, 0);
+    this.setText(this.text, 0);
   }
 
-  ask = () => {
+  requestRun = () => {
     clearTimeout(this.timer);
-    this.isAsked = true;
+    this.isRunRequested = true;
     update();
-    void this.play();
+    void this.runText();
   };
 
-  /** One run at a time. Of the changes made meanwhile, only the last is played. */
-  private async play(): Promise<void> {
+  /** Run the current text. There is one run at a time; of the edits made meanwhile, only the last is run. */
+  private async runText(): Promise<void> {
     await this.loading;
     clearTimeout(this.timer);
     if (this.work) {
-      // `play` goes on with the latest text when that run ends.
+      // When the run in progress ends, it goes on with the latest text.
       if (this.work === "starting") return;
       this.timer = window.setTimeout(python.stop, this.beganAt + PATIENCE_MS - performance.now());
       return;
     }
-    if (this.isAnswered) return this.hintLater();
-    const { name, text, data, files, isAsked } = this;
+    if (this.isAnswered) return this.scheduleHints();
+    const { name, text, data, files, isRunRequested: isAsked } = this;
     const isCheck = this.isNeeds && !isAsked;
     this.work = "starting";
     this.failure = null;
@@ -210,83 +221,85 @@ export class Story {
       .catch(asNoResult);
     this.work = null;
     clearTimeout(this.timer);
-    if (text !== this.text || files !== this.files || isAsked !== this.isAsked) {
+    if (text !== this.text || files !== this.files || isAsked !== this.isRunRequested) {
       update();
-      return this.text ? this.play() : undefined;
+      return this.text ? this.runText() : undefined;
     }
-    this.isAsked = false;
+    this.isRunRequested = false;
     if (reply instanceof NoResult) this.failure = reply;
-    else if (reply.answer) this.now = this.keep({ text, data, files, answer: reply.answer, hints: new Map() });
-    else if (reply.problems.length > 0) this.problems = located(reply.problems, data ? text : "");
+    else if (reply.answer) this.latest = this.cacheRun({ text, data, files, answer: reply.answer, hints: new Map() });
+    else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
     else if (!isCheck) this.failure = new NoResult("too-long");
-    this.pinned ??= this.now;
+    this.pinned ??= this.latest;
     update();
-    this.hintLater();
+    this.scheduleHints();
   }
 
-  /** Play the hints that the latest run lacks, for as long as the story is on the screen and is not changed. */
-  hintLater(): void {
+  /** Schedule the hints that the latest run lacks, for as long as the story is on the screen and is not edited. */
+  scheduleHints(): void {
     if (!this.isAnswered) return;
     clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.playHints(), HINT_PAUSE_MS);
+    this.timer = window.setTimeout(() => void this.runHints(), HINT_PAUSE_MS);
   }
 
-  private async playHints(): Promise<void> {
+  private async runHints(): Promise<void> {
     await this.loading;
-    const run = this.now;
-    const name = run?.answer.switches.find((one) => !run.hints.has(one));
+    const run = this.latest;
+    const name = run?.answer.switches.find((id) => !run.hints.has(id));
     if (!run || !name || !this.isAnswered || this.isHinting || this.work || screen.story !== this) return;
     this.isHinting = true;
     const request = { ...this.request(run.text), switch: name };
-    const hint = await secondPython.call<Hint>("hint", request, run.files).catch(asNoResult);
+    const hint = await hintPython.call<Hint>("hint", request, run.files).catch(asNoResult);
     this.isHinting = false;
-    if (!(hint instanceof NoResult)) this.learn(run, name, hint);
-    if (run !== this.now || !this.isAnswered) return this.hintLater();
+    if (!(hint instanceof NoResult)) this.recordHint(run, name, hint);
+    if (run !== this.latest || !this.isAnswered) return this.scheduleHints();
     this.hintFailure = hint instanceof NoResult ? hint : null;
     update();
-    if (!this.hintFailure) return this.playHints();
+    if (!this.hintFailure) return this.runHints();
   }
 
-  private learn(run: Run, name: string, hint: Hint): void {
+  private recordHint(run: Run, name: string, hint: Hint): void {
     run.hints.set(name, hint);
-    if (hint.differs && run === this.now) this.mattered.add(name);
+    if (hint.differs && run === this.latest) this.mattered.add(name);
   }
 
   private async load(original: Run): Promise<void> {
-    this.played = await playedOf(this.name);
-    original.answer.picture ??= this.played?.picture ?? null;
-    for (const [name, hint] of Object.entries(this.played?.hints ?? {})) this.learn(original, name, hint);
-    this.now = this.known() ?? this.now;
-    update(this.played ? {} : { note: say("not-served", { cause: `stories/${this.name}.js` }) });
+    this.prebuilt = await loadPrebuiltRuns(this.name);
+    original.answer.picture ??= this.prebuilt?.picture ?? null;
+    for (const [name, hint] of Object.entries(this.prebuilt?.hints ?? {})) this.recordHint(original, name, hint);
+    this.latest = this.findCachedRun() ?? this.latest;
+    update(this.prebuilt ? {} : { note: say("not-served", { cause: `stories/${this.name}.js` }) });
   }
 
-  /** The run of this text, if it was played before: in this page, or by the build. */
-  private known(): Run | undefined {
+  /** The run of this text, if it is cached or was prebuilt. */
+  private findCachedRun(): Run | undefined {
     const { text, data, original } = this;
-    const kept = [original, this.pinned, ...this.runs].find((run) => this.isOf(run));
-    if (kept || !original || this.files !== original.files) return kept ?? undefined;
-    const [was, is] = [switchedOff(original.data), switchedOff(data)];
-    const name = [...was, ...is].find((one) => was.includes(one) !== is.includes(one)) ?? "";
-    const [answer, hint] = [own(this.played?.thrown ?? {}, name), original.hints.get(name)];
-    if (!answer || !hint || text !== thrown(original.text, name)) return undefined;
-    // To throw the switch again gives the shipped answer.
+    const cached = [original, this.pinned, ...this.runs].find((run) => this.matchesText(run));
+    if (cached || !original || this.files !== original.files) return cached ?? undefined;
+    const originallyOff = switchedOff(original.data);
+    const nowOff = switchedOff(data);
+    const name = [...originallyOff, ...nowOff].find((id) => originallyOff.includes(id) !== nowOff.includes(id)) ?? "";
+    const answer = getOwn(this.prebuilt?.thrown ?? {}, name);
+    const hint = original.hints.get(name);
+    if (!answer || !hint || text !== withSwitchToggled(original.text, name)) return undefined;
+    // Toggling the switch back gives the shipped answer.
     const back: Hint = { ...hint, finding: "differs", short: original.answer.questions[0]?.short ?? null };
-    return this.keep({ text, data, files: this.files, answer, hints: new Map([[name, back]]) });
+    return this.cacheRun({ text, data, files: this.files, answer, hints: new Map([[name, back]]) });
   }
 
-  private keep(run: Run): Run {
-    this.runs = [...this.runs, run].slice(-MOST_KEPT);
+  private cacheRun(run: Run): Run {
+    this.runs = [...this.runs, run].slice(-MAX_CACHED_RUNS);
     return run;
   }
 
-  private forget(): void {
+  private resetRuns(): void {
     this.runs = [];
-    this.now = this.pinned = this.original;
+    this.latest = this.pinned = this.original;
     this.mattered.clear();
     for (const [name, hint] of this.original?.hints ?? []) if (hint.differs) this.mattered.add(name);
   }
 
-  /** What else is answered differently than in an earlier run. */
+  /** The other questions whose answers differ from those of an earlier run. */
   differences(run: Run, earlier: Run): Promise<Differences> {
     return python.call("changed", { ...this.request(run.text), earlier: earlier.text }, run.files);
   }
@@ -302,43 +315,44 @@ export class Story {
   }
 
   /** True for a run of this text, and of the files that it names. */
-  private isOf(run: Run | null): boolean {
-    const isRead = ([name, bytes]: [string, Uint8Array]) => run?.files.get(name) === bytes || !this.text.includes(name);
-    return run?.text === this.text && [...this.files].every(isRead);
+  private matchesText(run: Run | null): boolean {
+    const isFileCurrent = ([name, bytes]: [string, Uint8Array]) =>
+      run?.files.get(name) === bytes || !this.text.includes(name);
+    return run?.text === this.text && [...this.files].every(isFileCurrent);
   }
 
   private request(text: string) {
-    return { name: this.name, text, seeds: COMPARED_SEEDS, wall_time_us: LONGEST_RUN_S * 1e6 };
+    return { name: this.name, text, seeds: COMPARED_SEEDS, wall_time_us: RUN_TIMEOUT_S * 1e6 };
   }
 
-  private travel(from: string[], to: string[]): void {
+  private moveInHistory(from: string[], to: string[]): void {
     const text = from.pop();
     if (text === undefined) return;
     to.push(this.text);
     this.typedAt = -Infinity;
-    this.become(text, 0);
+    this.setText(text, 0);
   }
 
-  private become(text: string, delayMs: number): void {
+  private setText(text: string, delayMs: number): void {
     this.text = text;
-    this.data = read(text);
+    this.data = parseValues(text);
     this.problems = [];
     this.failure = this.hintFailure = null;
-    this.isAsked = false;
+    this.isRunRequested = false;
     store(`story:${this.name}`, this.isChanged ? text : null);
-    this.now = this.known() ?? this.now;
+    this.latest = this.findCachedRun() ?? this.latest;
     clearTimeout(this.timer);
-    if (text) this.timer = window.setTimeout(() => void this.play(), delayMs);
+    if (text) this.timer = window.setTimeout(() => void this.runText(), delayMs);
     update({ note: "" });
   }
 }
 
-/** No run waits for ever for a file that the server holds back. */
-const patiently = (loading: Promise<void>) =>
+/** Stop waiting after a time, so that no run hangs on a file that the server never sends. */
+const withTimeout = (loading: Promise<void>) =>
   Promise.race([loading, new Promise<void>((resolve) => setTimeout(resolve, PATIENCE_MS))]);
 
-function located(problems: SlotError[], text: string): Problem[] {
-  const offsets = problems.map(({ line, column }) => (line > 0 ? offsetOf(text, line, column) : -1));
+function addPaths(problems: SlotError[], text: string): Problem[] {
+  const offsets = problems.map(({ line, column }) => (line > 0 ? toOffset(text, line, column) : -1));
   const paths = pathsAt(text, offsets);
   return problems.map((problem, i) => ({ ...problem, path: paths[i] ?? [] }));
 }

@@ -1,24 +1,24 @@
-// What a row has beside its sentence: its number, its switch, and what the answer would be if that were thrown.
+// What a row has beside its sentence: its number, its on/off switch, and a hint at the answer if that were toggled.
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 
-import { type EventLine, isOff, type Line, rowOf } from "./lines";
-import { inStoryWords } from "./options";
-import { moveTo } from "./picture";
+import { type EventLine, isOff, type Line, findRow } from "./lines";
+import { replaceIdsByNames } from "./options";
+import { movePlayhead } from "./picture";
 import type { Story } from "./story";
 import { switchedOff } from "./text";
-import { local, say } from "./words";
+import { localise, say } from "./words";
 
-export const calledOf = ({ list, number }: EventLine) => say(`${list}-number`, { number });
+export const formatRowName = ({ list, number }: EventLine) => say(`${list}-number`, { number });
 
-/** It moves the playhead. In a row it is left to the mouse, since the picture's slider takes the keyboard. */
+/** A row's number, which moves the playhead. In a row it is not focusable: the picture's slider takes the keyboard. */
 export function Numeral({ line, isInRow }: { line: EventLine; isInRow?: boolean }) {
   return (
     <button
       class={`number ${line.list}`}
       tabIndex={isInRow ? -1 : undefined}
-      aria-label={say("go-to", { row: calledOf(line) })}
-      onClick={() => moveTo(line.id)}
+      aria-label={say("go-to", { row: formatRowName(line) })}
+      onClick={() => movePlayhead(line.id)}
     >
       {line.list === "steps" ? line.number : "✕"}
     </button>
@@ -27,16 +27,17 @@ export function Numeral({ line, isInRow }: { line: EventLine; isInRow?: boolean 
 
 /** A row that the user has switched off is struck out. One that was off from the start is only grey. */
 export function offClass(story: Story, line: Line): string {
-  return !isOff(story, line) ? "" : rowOf(story.pinned, line.id)?.state === "on" ? "off was-on" : "off";
+  if (!isOff(story, line)) return "";
+  return findRow(story.pinned, line.id)?.state === "on" ? "off was-on" : "off";
 }
 
 /** A longer hint gets a line of its own. */
-const LONGEST_BESIDE = 30;
+const MAX_INLINE_HINT_LENGTH = 30;
 
 const switchId = ({ id }: Line) => `switch-${encodeURIComponent(id).replace(/[^\w-]/g, "_")}`;
 
-/** A row that went off with another one comes back with it. */
-const thrownBy = (story: Story, line: Line) =>
+/** The switch that controls a row: its own, or that of the row together with which it was switched off. */
+const findControllingSwitch = (story: Story, line: Line) =>
   isOff(story, line) && !switchedOff(story.data).includes(line.id) ? (line.row?.offWith ?? line.id) : line.id;
 
 export function Switch({ story, line, called }: { story: Story; line: Line; called: string }) {
@@ -50,40 +51,41 @@ export function Switch({ story, line, called }: { story: Story; line: Line; call
       aria-checked={!off}
       aria-disabled={isBlocked}
       aria-label={say("switch", { row: called })}
-      aria-describedby={hintOf(story, line) && `${switchId(line)}-hint`}
-      onClick={() => isBlocked || story.throwSwitch(thrownBy(story, line))}
+      aria-describedby={describeHint(story, line) && `${switchId(line)}-hint`}
+      onClick={() => isBlocked || story.toggleSwitch(findControllingSwitch(story, line))}
     />
   );
 }
 
-/** Until the next hint is played, the last one keeps its room unseen, so that no switch moves under the pointer. */
-export function Hinted({ story, line, children }: { story: Story; line: Line; children: ComponentChildren }) {
-  const last = useRef<ReturnType<typeof hintOf>>(undefined);
-  const hint = hintOf(story, line);
+/** Until the next hint arrives, the last one invisibly keeps its space, so that no switch moves under the pointer. */
+export function WithHint({ story, line, children }: { story: Story; line: Line; children: ComponentChildren }) {
+  const last = useRef<ReturnType<typeof describeHint>>(undefined);
+  const hint = describeHint(story, line);
   if (hint || story.hint(line.id)) last.current = hint;
   const { lead = "", answer = "" } = last.current ?? {};
-  const isBeside = answer !== "" && lead.length + answer.length <= LONGEST_BESIDE;
-  const shown = last.current && (
+  const isBeside = answer !== "" && lead.length + answer.length <= MAX_INLINE_HINT_LENGTH;
+  const hintElement = last.current && (
     <small id={`${switchId(line)}-hint`} class={`${hint ? "hint" : "room"}${isBeside ? " beside" : ""}`}>
       {lead} <b>{answer}</b>
     </small>
   );
   return (
     <>
-      {isBeside && shown}
+      {isBeside && hintElement}
       {children}
-      {!isBeside && shown}
+      {!isBeside && hintElement}
     </>
   );
 }
 
-/** The other answer, or why there is none. */
-function hintOf(story: Story, line: Line): { lead: string; answer?: string } | undefined {
+/** The answer with this row's switch toggled, or why there is none. */
+function describeHint(story: Story, line: Line): { lead: string; answer?: string } | undefined {
   const hint = story.hint(line.id);
-  const offWith = thrownBy(story, line) !== line.id && rowOf(story.now, thrownBy(story, line));
-  if (offWith) return { lead: say("off-with", { what: inStoryWords(story, local(offWith.name)) }) };
-  if (hint?.finding === "unplayable") return { lead: inStoryWords(story, local(hint.said)) };
+  const offWith =
+    findControllingSwitch(story, line) !== line.id && findRow(story.latest, findControllingSwitch(story, line));
+  if (offWith) return { lead: say("off-with", { what: replaceIdsByNames(story, localise(offWith.name)) }) };
+  if (hint?.finding === "unplayable") return { lead: replaceIdsByNames(story, localise(hint.said)) };
   if (!hint?.differs || !hint.short) return undefined;
-  const lead = isOff(story, line) ? "if-on" : hint.finding === "chance" ? "if-off-by-chance" : "if-off";
-  return { lead: say(lead), answer: local(hint.short) };
+  const ifSwitchedOff = hint.finding === "chance" ? "if-off-by-chance" : "if-off";
+  return { lead: say(isOff(story, line) ? "if-on" : ifSwitchedOff), answer: localise(hint.short) };
 }

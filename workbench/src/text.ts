@@ -1,4 +1,4 @@
-// Reads and changes the scenario's text. Every change is a splice, so comments and layout survive.
+// Reads and edits the scenario's YAML text. Every edit is a splice, so that comments and layout survive.
 import { isCollection, isMap, isNode, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
 
 export type Value = string | Value[] | Mapping;
@@ -7,34 +7,34 @@ export interface Mapping {
 }
 export type Path = (string | number)[];
 
-/** A longer text, or one with more values, gets no sentences: drawing them would freeze the page. */
-const MOST_CHARACTERS = 64_000;
-const MOST_VALUES = 3_000;
+/** A longer text, or one with more values, gets no form: rendering it would freeze the page. */
+const MAX_CHARACTERS = 64_000;
+const MAX_VALUES = 3_000;
 
 export const isMapping = (value: unknown): value is Mapping =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 export const asList = (value: Value | undefined): Value[] => (Array.isArray(value) ? value : []);
 export const asMapping = (value: Value | undefined): Mapping => (isMapping(value) ? value : {});
 export const asText = (value: Value | undefined): string => (typeof value === "string" ? value : "");
-export const within = (outer: Path, inner: Path) => outer.every((key, i) => key === inner[i]);
+export const isPathWithin = (outer: Path, inner: Path) => outer.every((key, i) => key === inner[i]);
 
-/** An entry of a table. The key may be anybody's text, such as `constructor`. */
-export const own = <T>(table: Record<string, T>, key: string): T | undefined =>
+/** Look up an own property. The key may be a user's text, such as `constructor`. */
+export const getOwn = <T>(table: Record<string, T>, key: string): T | undefined =>
   Object.hasOwn(table, key) ? table[key] : undefined;
 
 export function get(value: Value | null | undefined, path: Path): Value | undefined {
   let inner = value ?? undefined;
-  for (const key of path) inner = typeof key === "number" ? asList(inner)[key] : own(asMapping(inner), key);
+  for (const key of path) inner = typeof key === "number" ? asList(inner)[key] : getOwn(asMapping(inner), key);
   return inner;
 }
 
 export const entries = (data: Mapping | null, list: string) => asList(get(data, [list])).map(asMapping);
 
 /** The id that ipchain gives a step or a fault. */
-export const idOf = (list: string, entry: Mapping, i: number) =>
+export const getEntryId = (list: string, entry: Mapping, i: number) =>
   asText(entry.id) || `${list.replace(/s$/, "")}-${i + 1}`;
 
-export const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
+export const isSame = (first: unknown, second: unknown) => JSON.stringify(first) === JSON.stringify(second);
 
 /** A name that the text does not have yet. */
 export function freshName(text: string, stem: string): string {
@@ -43,19 +43,19 @@ export function freshName(text: string, stem: string): string {
   return `${stem}-${number}`;
 }
 
-/** Every single value inside this one. */
-export function leaves(value: Value | null | undefined): string[] {
-  return typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(leaves);
+/** Every scalar inside this value. */
+export function listScalars(value: Value | null | undefined): string[] {
+  return typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(listScalars);
 }
 
-/** All values are text, as in ipchain. Python judges repeated keys. */
+/** All scalars are strings, as in ipchain. Duplicate keys are left for Python to report. */
 const parse = (text: string) => parseDocument(text, { schema: "failsafe", uniqueKeys: false, logLevel: "silent" });
 
-/** Second names that ipchain accepts for keys. */
+/** Aliases that ipchain accepts for keys. */
 const ALIASES: Record<string, string> = { nodes: "offices", transfer: "assign" };
 
 /** The text with `offices` for `nodes`, `assign` for `transfer`, and the parties by id: the form that paths name. */
-function inFormatWords(text: string): string {
+function withCanonicalKeys(text: string): string {
   if (!/\b(?:nodes|transfer)["']? *:|\bparties["']? *:(?:\s|#.*\n)*[[-]/.test(text)) return text;
   const { contents, errors } = parse(text);
   if (errors.length > 0 || !isMap(contents)) return text;
@@ -64,18 +64,20 @@ function inFormatWords(text: string): string {
   const ledgers = itemsOf(contents.get("ledgers", true)).map((pair) => (isPair(pair) ? pair.value : null));
   const splices: [number, number, string][] = [];
   for (const pair of [contents, ...ledgers, ...itemsOf(contents.get("steps", true))].flatMap(itemsOf)) {
-    const key = own(ALIASES, keyOf(pair));
-    if (key && isPair(pair)) splices.push([start(pair.key), end(text, pair.key), key]);
+    const key = getOwn(ALIASES, getKey(pair));
+    if (key && isPair(pair)) splices.push([findStart(pair.key), findEnd(text, pair.key), key]);
   }
 
   const parties = contents.get("parties", true);
   if (isSeq(parties)) {
     const byId = (parties.toJSON() as Value[]).map(partyById);
-    const from = parties.flow ? start(parties) : (afterKey(text, ["parties"]) ?? start(parties));
-    const group = flow(Object.fromEntries(byId));
-    splices.push([from, end(text, parties), parties.flow ? group : ` ${group}`]);
+    const from = parties.flow ? findStart(parties) : (findOffsetAfterKey(text, ["parties"]) ?? findStart(parties));
+    const group = formatFlow(Object.fromEntries(byId));
+    splices.push([from, findEnd(text, parties), parties.flow ? group : ` ${group}`]);
   }
-  return splices.sort((one, other) => other[0] - one[0]).reduce((left, change) => splice(left, ...change), text);
+  return splices
+    .sort((first, second) => second[0] - first[0])
+    .reduce((edited, change) => splice(edited, ...change), text);
 }
 
 /** An entry of a list of parties: `Alice`, `{name: Alice}`, `{id: alice}` or `Alice: {...}`. */
@@ -87,14 +89,14 @@ function partyById(party: Value): [string, Value] {
   return name ? [name, details] : [key, below || {}];
 }
 
-/** The text as plain values; null if it is no group of keys, or too large. */
-export function read(text: string): Mapping | null {
-  if (text.length > MOST_CHARACTERS) return null;
+/** Parse the text into plain values; null if it is not a YAML mapping, or is too large. */
+export function parseValues(text: string): Mapping | null {
+  if (text.length > MAX_CHARACTERS) return null;
   try {
-    const document = parse(inFormatWords(text));
+    const document = parse(withCanonicalKeys(text));
     if (document.errors.length > 0 || !isMap(document.contents)) return null;
     const data = document.toJS({ maxAliasCount: 0 }) as Mapping;
-    return leaves(data).length <= MOST_VALUES ? data : null;
+    return listScalars(data).length <= MAX_VALUES ? data : null;
   } catch {
     return null; // an alias, or nesting beyond the stack
   }
@@ -102,54 +104,56 @@ export function read(text: string): Mapping | null {
 
 /** Replace the value at `path`, or add it with whatever is missing above it. */
 export function put(original: string, path: Path, value: Value): string {
-  const text = inFormatWords(original);
+  const text = withCanonicalKeys(original);
   const node = nodeAt(text, path);
   if (node) {
     // A list or a group may begin on the line after its key, and no deeper than that.
-    const from = isCollection(node) && !node.flow ? (afterKey(text, path) ?? start(node)) : start(node);
+    const from =
+      isCollection(node) && !node.flow ? (findOffsetAfterKey(text, path) ?? findStart(node)) : findStart(node);
     const gap = text[from - 1] === ":" ? " " : "";
-    const to = Math.max(from, end(text, node));
-    return splice(text, from, to, gap + flow(value) + (text[to] === "#" ? " " : ""));
+    const to = Math.max(from, findEnd(text, node));
+    return splice(text, from, to, gap + formatFlow(value) + (text[to] === "#" ? " " : ""));
   }
-  const above = path.slice(0, -1);
+  const parentPath = path.slice(0, -1);
   const key = path.at(-1) ?? "";
-  const parent = nodeAt(text, above);
+  const parent = nodeAt(text, parentPath);
   if (!isCollection(parent) || isSeq(parent) !== (typeof key === "number")) {
-    return put(text, above, typeof key === "number" ? [value] : { [key]: value });
+    return put(text, parentPath, typeof key === "number" ? [value] : { [key]: value });
   }
   const last: unknown = parent.items.at(-1);
-  const written = isMap(parent) ? `${flow(String(key))}: ${flow(value)}` : flow(value);
+  const newEntry = isMap(parent) ? `${formatFlow(String(key))}: ${formatFlow(value)}` : formatFlow(value);
   if (parent.flow) {
-    const at = last ? end(text, last) : start(parent) + 1;
-    return splice(text, at, at, last ? `, ${written}` : written);
+    const offset = last ? findEnd(text, last) : findStart(parent) + 1;
+    return splice(text, offset, offset, last ? `, ${newEntry}` : newEntry);
   }
-  const indent = " ".repeat(start(parent) - lineStart(text, start(parent)));
-  const at = lineEnd(text, end(text, last));
-  if (isSeq(parent)) return splice(text, at, at, `\n${isMap(last) && !last.flow ? "\n" : ""}${item(value, indent)}`);
+  const indent = " ".repeat(findStart(parent) - lineStart(text, findStart(parent)));
+  const offset = lineEnd(text, findEnd(text, last));
+  if (isSeq(parent))
+    return splice(text, offset, offset, `\n${isMap(last) && !last.flow ? "\n" : ""}${formatBlockItem(value, indent)}`);
   if (asList(value).some(isMapping)) {
-    const items = asList(value).map((one) => item(one, `${indent}  `));
-    return splice(text, at, at, `\n\n${indent}${key}:\n${items.join("\n")}`);
+    const items = asList(value).map((element) => formatBlockItem(element, `${indent}  `));
+    return splice(text, offset, offset, `\n\n${indent}${key}:\n${items.join("\n")}`);
   }
-  return splice(text, at, at, `\n${indent}${written}`);
+  return splice(text, offset, offset, `\n${indent}${newEntry}`);
 }
 
-/** Take the key or the entry at `path` away. */
+/** Remove the key or the entry at `path`. */
 export function drop(original: string, path: Path): string {
-  const text = inFormatWords(original);
-  const above = path.slice(0, -1);
+  const text = withCanonicalKeys(original);
+  const parentPath = path.slice(0, -1);
   const key = path.at(-1);
-  const parent = nodeAt(text, above);
+  const parent = nodeAt(text, parentPath);
   if (!isCollection(parent)) return text;
   const items: unknown[] = parent.items;
-  const i = isSeq(parent) ? Number(key) : items.findIndex((pair) => keyOf(pair) === key);
+  const i = isSeq(parent) ? Number(key) : items.findIndex((pair) => getKey(pair) === key);
   if (!items[i]) return text;
   if (items.length === 1) {
-    return above.length === 1 ? drop(text, above) : put(text, above, isSeq(parent) ? [] : {});
+    return parentPath.length === 1 ? drop(text, parentPath) : put(text, parentPath, isSeq(parent) ? [] : {});
   }
-  if (parent.flow && i > 0) return splice(text, end(text, items[i - 1]), end(text, items[i]));
-  if (parent.flow) return splice(text, start(items[0]), start(items[1]));
-  const from = isSeq(parent) ? text.lastIndexOf("-", start(items[i]) - 1) : start(items[i]);
-  const to = lineEnd(text, end(text, items[i]));
+  if (parent.flow && i > 0) return splice(text, findEnd(text, items[i - 1]), findEnd(text, items[i]));
+  if (parent.flow) return splice(text, findStart(items[0]), findStart(items[1]));
+  const from = isSeq(parent) ? text.lastIndexOf("-", findStart(items[i]) - 1) : findStart(items[i]);
+  const to = lineEnd(text, findEnd(text, items[i]));
   // The first key of an entry shares its line with the dash.
   if (text.slice(lineStart(text, from), from).trim()) return splice(text, from, to + text.slice(to).search(/\S/));
   return splice(text, lineStart(text, from), to + 1);
@@ -160,33 +164,33 @@ export function insert(text: string, list: string, i: number, value: Value): str
   const parent = nodeAt(text, [list]);
   const next: unknown = isSeq(parent) ? parent.items[i] : undefined;
   if (!isSeq(parent) || !next) return put(text, [list, i], value);
-  if (parent.flow) return splice(text, start(next), start(next), `${flow(value)}, `);
-  const dash = text.lastIndexOf("-", start(next) - 1);
-  const at = lineStart(text, dash);
-  return splice(text, at, at, `${item(value, text.slice(at, dash))}\n`);
+  if (parent.flow) return splice(text, findStart(next), findStart(next), `${formatFlow(value)}, `);
+  const dash = text.lastIndexOf("-", findStart(next) - 1);
+  const offset = lineStart(text, dash);
+  return splice(text, offset, offset, `${formatBlockItem(value, text.slice(offset, dash))}\n`);
 }
 
 /** The names of the steps, faults and settings that are switched off. */
-export const switchedOff = (data: Mapping | null) => leaves(get(data, ["switched_off"]));
+export const switchedOff = (data: Mapping | null) => listScalars(get(data, ["switched_off"]));
 
-/** Turn a switch off, or on again. */
-export function thrown(text: string, name: string): string {
-  const off = switchedOff(read(text));
-  const now = off.includes(name) ? off.filter((one) => one !== name) : [...off, name];
-  return now.length > 0 ? put(text, ["switched_off"], now) : drop(text, ["switched_off"]);
+/** Toggle a switch. */
+export function withSwitchToggled(text: string, name: string): string {
+  const off = switchedOff(parseValues(text));
+  const nowOff = off.includes(name) ? off.filter((id) => id !== name) : [...off, name];
+  return nowOff.length > 0 ? put(text, ["switched_off"], nowOff) : drop(text, ["switched_off"]);
 }
 
-/** An entry without an id is named after its place. So the ids are written before entries change places. */
+/** Write out the implicit ids, which depend on position. Call this before entries are reordered. */
 export function withIds(text: string, list: string): string {
-  return entries(read(text), list).reduce(
-    (whole, entry, i) => (entry.id ? whole : put(whole, [list, i, "id"], idOf(list, entry, i))),
+  return entries(parseValues(text), list).reduce(
+    (edited, entry, i) => (entry.id ? edited : put(edited, [list, i, "id"], getEntryId(list, entry, i))),
     text,
   );
 }
 
 /** Drop a step or a fault, with its switch and the changes under `but_for` that name it. */
 export function dropEvent(text: string, path: Path): string {
-  const data = read(text);
+  const data = parseValues(text);
   const id = asText(get(data, [...path, "id"]));
   const questions = Array.isArray(data?.ask) ? data.ask.map((_, i) => ["ask", i]) : [["ask"]];
   const stale = questions.flatMap((question) =>
@@ -194,8 +198,8 @@ export function dropEvent(text: string, path: Path): string {
       id && asText(change).split(".")[0] === id ? [[...question, "but_for", i]] : [],
     ),
   );
-  const switchedOn = switchedOff(data).includes(id) ? thrown(text, id) : text;
-  return [path, ...stale].reduceRight((left, one) => drop(left, one), switchedOn);
+  const switchedOn = switchedOff(data).includes(id) ? withSwitchToggled(text, id) : text;
+  return [path, ...stale].reduceRight((edited, stalePath) => drop(edited, stalePath), switchedOn);
 }
 
 /** Exchange entry `i` of a top-level list with the later entry `j`. */
@@ -203,88 +207,89 @@ export function swap(text: string, list: string, i: number, j: number): string {
   const parent = nodeAt(text, [list]);
   if (!isSeq(parent) || i < 0 || j >= parent.items.length) return text;
   const span = (node: unknown): [number, number] => [
-    start(node),
-    parent.flow ? end(text, node) : lineEnd(text, end(text, node)),
+    findStart(node),
+    parent.flow ? findEnd(text, node) : lineEnd(text, findEnd(text, node)),
   ];
   const [first, second] = [span(parent.items[i]), span(parent.items[j])];
   return splice(splice(text, ...second, text.slice(...first)), ...first, text.slice(...second));
 }
 
-/** Exchange a code wherever it is a key, a value or the value of a change such as `central=DE`; but not in words. */
-export function renamed(text: string, from: string, to: string): string {
-  const places: number[] = [];
+/** Replace an office code as a key, as a value, or in a change such as `central=DE`; but not in free text. */
+export function withOfficeReplaced(text: string, from: string, to: string): string {
+  const offsets: number[] = [];
   visit(parse(text), {
     Pair: (_, pair) =>
-      ["words", "name", "title", "text", "say", "why"].includes(keyOf(pair)) ? visit.SKIP : undefined,
+      ["words", "name", "title", "text", "say", "why"].includes(getKey(pair)) ? visit.SKIP : undefined,
     Scalar(_, node) {
       if (String(node.value).split("=").at(-1) === from)
-        places.push(text.lastIndexOf(from, end(text, node) - from.length));
+        offsets.push(text.lastIndexOf(from, findEnd(text, node) - from.length));
     },
   });
-  return places.reduceRight((left, at) => splice(left, at, at + from.length, to), text);
+  return offsets.reduceRight((edited, offset) => splice(edited, offset, offset + from.length, to), text);
 }
 
-/** Where a position of Python is. Python counts lines and code points, JavaScript UTF-16 units. */
-export function offsetOf(text: string, line: number, column: number): number {
+/** Convert Python's line and column to an offset. Python counts code points, JavaScript UTF-16 units. */
+export function toOffset(text: string, line: number, column: number): number {
   const lines = text.split("\n");
-  const before = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length + 1, 0);
+  const before = lines.slice(0, line - 1).reduce((sum, previous) => sum + previous.length + 1, 0);
   return before + [...(lines[line - 1] ?? "")].slice(0, column - 1).join("").length;
 }
 
 /** The path of the innermost value at each offset. */
 export function pathsAt(text: string, offsets: number[]): Path[] {
-  const pathAt = (node: unknown, at: number): Path => {
+  const pathAt = (node: unknown, offset: number): Path => {
     if (!isCollection(node)) return [];
     const items: unknown[] = node.items;
-    const i = items.findIndex((one) => start(one) <= at && at <= end(text, one));
-    const found = items[i];
-    if (!found) return [];
-    return isPair(found)
-      ? [own(ALIASES, keyOf(found)) ?? keyOf(found), ...pathAt(found.value, at)]
-      : [i, ...pathAt(found, at)];
+    const i = items.findIndex((child) => findStart(child) <= offset && offset <= findEnd(text, child));
+    const containing = items[i];
+    if (!containing) return [];
+    return isPair(containing)
+      ? [getOwn(ALIASES, getKey(containing)) ?? getKey(containing), ...pathAt(containing.value, offset)]
+      : [i, ...pathAt(containing, offset)];
   };
   const { contents } = parse(text);
-  return offsets.map((at) => pathAt(contents, at));
+  return offsets.map((offset) => pathAt(contents, offset));
 }
 
-function flow(value: Value): string {
-  if (Array.isArray(value)) return `[${value.map(flow).join(", ")}]`;
-  if (isMapping(value)) return `{${pairs(value).join(", ")}}`;
+function formatFlow(value: Value): string {
+  if (Array.isArray(value)) return `[${value.map(formatFlow).join(", ")}]`;
+  if (isMapping(value)) return `{${formatPairs(value).join(", ")}}`;
   const isPlain = /^[\p{L}\p{N}+][\p{L}\p{N} ._%/()+-]*$/u.test(value) && !value.endsWith(" ");
   return isPlain ? value : JSON.stringify(value);
 }
 
-const pairs = (mapping: Mapping) => Object.entries(mapping).map(([key, one]) => `${flow(key)}: ${flow(one ?? "")}`);
+const formatPairs = (mapping: Mapping) =>
+  Object.entries(mapping).map(([key, value]) => `${formatFlow(key)}: ${formatFlow(value ?? "")}`);
 
 /** An entry of a list, with one line for each of its keys. */
-function item(value: Value, indent: string): string {
-  return `${indent}- ${isMapping(value) ? pairs(value).join(`\n${indent}  `) : flow(value)}`;
+function formatBlockItem(value: Value, indent: string): string {
+  return `${indent}- ${isMapping(value) ? formatPairs(value).join(`\n${indent}  `) : formatFlow(value)}`;
 }
 
 const splice = (text: string, from: number, to: number, added = "") => text.slice(0, from) + added + text.slice(to);
 const lineStart = (text: string, at: number) => (at === 0 ? 0 : text.lastIndexOf("\n", at - 1) + 1);
 const lineEnd = (text: string, at: number) => `${text}\n`.indexOf("\n", at);
-const keyOf = (pair: unknown) => (isPair(pair) && isScalar(pair.key) ? String(pair.key.value) : "");
+const getKey = (pair: unknown) => (isPair(pair) && isScalar(pair.key) ? String(pair.key.value) : "");
 
 function nodeAt(text: string, path: Path): unknown {
   const document = parse(text);
   return path.length > 0 ? document.getIn(path, true) : document.contents;
 }
 
-function afterKey(text: string, path: Path): number | undefined {
+function findOffsetAfterKey(text: string, path: Path): number | undefined {
   const parent = nodeAt(text, path.slice(0, -1));
-  const pair = isMap(parent) ? parent.items.find((one) => keyOf(one) === path.at(-1)) : undefined;
-  return pair && text.indexOf(":", end(text, pair.key)) + 1;
+  const pair = isMap(parent) ? parent.items.find((one) => getKey(one) === path.at(-1)) : undefined;
+  return pair && text.indexOf(":", findEnd(text, pair.key)) + 1;
 }
 
-function start(node: unknown): number {
-  if (isPair(node)) return start(node.key);
+function findStart(node: unknown): number {
+  if (isPair(node)) return findStart(node.key);
   return isNode(node) ? (node.range?.[0] ?? 0) : 0;
 }
 
-/** Without the comments and the empty lines that follow. */
-function end(text: string, node: unknown): number {
-  if (isPair(node)) return end(text, node.value ?? node.key);
-  if (isCollection(node) && !node.flow) return end(text, node.items.at(-1));
+/** The offset at which a node ends, without the comments and the empty lines that follow. */
+function findEnd(text: string, node: unknown): number {
+  if (isPair(node)) return findEnd(text, node.value ?? node.key);
+  if (isCollection(node) && !node.flow) return findEnd(text, node.items.at(-1));
   return isNode(node) ? text.slice(0, node.range?.[1]).trimEnd().length : 0;
 }

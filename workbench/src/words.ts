@@ -1,21 +1,21 @@
-// The page's words, from ipchain's language files. What a language lacks is English.
-import { LONGEST_RUN_S } from "./limits";
+// The page's texts, from ipchain's language files. English stands in for a missing translation.
+import { RUN_TIMEOUT_S } from "./limits";
 import type { NoResult } from "./python";
 import type { Notation } from "./quantities";
 import { screen } from "./screen";
 import { type Localized, site, type Table } from "./site";
-import { own } from "./text";
+import { getOwn } from "./text";
 
 export function lookUp(table: Table, key: string, language = screen.language): string | undefined {
-  return own(site.words[language]?.[table] ?? {}, key) ?? (language === "en" ? undefined : lookUp(table, key, "en"));
+  return getOwn(site.words[language]?.[table] ?? {}, key) ?? (language === "en" ? undefined : lookUp(table, key, "en"));
 }
 
-/** A sentence of the section `workbench`, with its facts. */
+/** A sentence of the section `workbench`, with its placeholders filled. */
 export function say(key: string, facts: Record<string, string | number> = {}): string {
   return (lookUp("page", key) ?? key).replace(/\{(\w+)\}/g, (_, name: string) => String(facts[name]));
 }
 
-export const local = (text: Localized) => text[screen.language] || text.en;
+export const localise = (text: Localized) => text[screen.language] || text.en;
 
 /** The `lang` attribute for a text that is not translated. */
 export const langOf = (text: Localized) => (text[screen.language] ? undefined : "en");
@@ -36,12 +36,14 @@ export const notation = (): Notation => ({
 });
 
 /** What the menus call an act or a fault. */
-export const nameOf = (word: string) => lookUp("names", word) ?? word.replaceAll("-", " ");
+export const getVerbName = (word: string) => lookUp("names", word) ?? word.replaceAll("-", " ");
 
-export const whyNoResult = ({ why, message }: NoResult) => say(why, { cause: message, seconds: LONGEST_RUN_S });
+export const explainNoResult = ({ why, message }: NoResult) => say(why, { cause: message, seconds: RUN_TIMEOUT_S });
 
-/** "a, b and c", as pieces in turn with what stands between them. */
-export const inList = <Item>(items: Item[]) =>
-  items.flatMap((item, i) => (i === 0 ? [item] : [lookUp("language", i < items.length - 1 ? "comma" : "and"), item]));
+/** The items with separators between them: "a, b and c". */
+export function withSeparators<Item>(items: Item[]) {
+  const separatorBefore = (i: number) => lookUp("language", i < items.length - 1 ? "comma" : "and");
+  return items.flatMap((item, i) => (i === 0 ? [item] : [separatorBefore(i), item]));
+}
 
-export const listed = (names: string[]) => inList(names).join("");
+export const formatList = (names: string[]) => withSeparators(names).join("");

@@ -1,4 +1,4 @@
-// Python, off the page's thread. It answers one request at a time with `Workbench.call` of ipchain/workbench/calls.py.
+// The web worker that runs Python. It answers one request at a time with `Workbench.call` of ipchain/workbench/calls.py.
 import sodium from "libsodium-wrappers";
 import { loadPyodide, type PyodideAPI, type PyodideConfig } from "pyodide";
 import lock from "pyodide/pyodide-lock.json";
@@ -23,7 +23,7 @@ export type Message =
 
 type Call = (name: string, argumentsJson: string, files: Request["files"]) => string;
 
-const START = `
+const START_SCRIPT = `
 import gc
 
 gc.disable()  # imports make no garbage
@@ -39,45 +39,51 @@ def start(progress):
 start
 `;
 
-const tell = (message: Message) => postMessage(message);
+const post = (message: Message) => postMessage(message);
 const lastLine = (error: unknown) => String(error).trim().split("\n").at(-1) ?? "";
 
 const address = (file: string) => new URL(file + new URL(import.meta.url).search, import.meta.url).href;
-const loading = () => tell({ is: "loading" });
+const reportLoading = () => post({ is: "loading" });
 
 async function start(): Promise<Call> {
-  const [pyodide, ...archives] = await Promise.all([python(), archive("libraries.bin"), archive("ipchain.bin")]);
-  loading();
+  const [pyodide, ...archives] = await Promise.all([
+    loadPython(),
+    downloadArchive("libraries.bin"),
+    downloadArchive("ipchain.bin"),
+  ]);
+  reportLoading();
   await sodium.ready;
   pyodide.registerJsModule("sodium", sodium);
   const packages = pyodide.runPython("import site; site.getsitepackages()[0]") as string;
-  for (const one of archives) unpack(pyodide, one, packages);
-  loading();
-  const started = pyodide.runPython(START) as (progress: (done: number, total: number, trial?: string) => void) => Call;
-  return started((done, total, trial) => tell({ is: "progress", done, total, trial }));
+  for (const content of archives) unpack(pyodide, content, packages);
+  reportLoading();
+  const started = pyodide.runPython(START_SCRIPT) as (
+    progress: (done: number, total: number, trial?: string) => void,
+  ) => Call;
+  return started((done, total, trial) => post({ is: "progress", done, total, trial }));
 }
 
 /**
  * Pyodide would fetch its files without the build in their address, and only log a failure. So they are read here, and
  * it gets them from memory.
  */
-async function python(): Promise<PyodideAPI> {
+async function loadPython(): Promise<PyodideAPI> {
   const [code, library] = await Promise.all([
-    download(address("pyodide.asm.wasm"), "\0asm", loading).then((file) => file.arrayBuffer()),
-    download(address("python_stdlib.zip"), "PK", loading),
+    download(address("pyodide.asm.wasm"), "\0asm", reportLoading).then((file) => file.arrayBuffer()),
+    download(address("python_stdlib.zip"), "PK", reportLoading),
   ]);
   const folder = new URL(".", import.meta.url).href;
   return new Promise((resolve, reject) => {
     const { fetch } = globalThis;
-    const given = { [`${folder}pyodide.asm.wasm`]: null, [`${folder}python_stdlib.zip`]: library };
-    globalThis.fetch = (wanted, options) => {
-      const content = given[new Request(wanted).url];
-      return content === undefined ? fetch(wanted, options) : Promise.resolve(new Response(content));
+    const downloaded = { [`${folder}pyodide.asm.wasm`]: null, [`${folder}python_stdlib.zip`]: library };
+    globalThis.fetch = (resource, options) => {
+      const content = downloaded[new Request(resource).url];
+      return content === undefined ? fetch(resource, options) : Promise.resolve(new Response(content));
     };
     WebAssembly.instantiateStreaming = (_response, imports) => {
-      const made = WebAssembly.instantiate(code, imports);
-      made.catch(reject);
-      return made;
+      const instance = WebAssembly.instantiate(code, imports);
+      instance.catch(reject);
+      return instance;
     };
     loadPyodide({
       indexURL: folder,
@@ -88,8 +94,8 @@ async function python(): Promise<PyodideAPI> {
   });
 }
 
-async function archive(file: string): Promise<ArrayBuffer> {
-  const packed = await download(address(file), "\x1f\x8b", loading);
+async function downloadArchive(file: string): Promise<ArrayBuffer> {
+  const packed = await download(address(file), "\x1f\x8b", reportLoading);
   return new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer().catch(() => {
     throw new NotServed(address(file), `${packed.size} B`);
   });
@@ -99,11 +105,12 @@ async function archive(file: string): Promise<ArrayBuffer> {
 function unpack(pyodide: PyodideAPI, archive: ArrayBuffer, folder: string): void {
   const system = pyodide.FS as { mkdirTree(path: string): void; writeFile(path: string, bytes: Uint8Array): void };
   const bytes = new Uint8Array(archive);
-  let at = bytes.indexOf("\n".charCodeAt(0)) + 1;
-  for (const [name, size] of JSON.parse(new TextDecoder().decode(bytes.subarray(0, at))) as [string, number][]) {
+  let offset = bytes.indexOf("\n".charCodeAt(0)) + 1;
+  for (const [name, size] of JSON.parse(new TextDecoder().decode(bytes.subarray(0, offset))) as [string, number][]) {
     const path = `${folder}/${name}`;
     system.mkdirTree(path.slice(0, path.lastIndexOf("/")));
-    system.writeFile(path, bytes.subarray(at, (at += size)));
+    system.writeFile(path, bytes.subarray(offset, offset + size));
+    offset += size;
   }
 }
 
@@ -111,15 +118,15 @@ start().then(
   (call) => {
     onmessage = ({ data }: MessageEvent<Request>) => {
       try {
-        tell({ is: "result", json: call(data.name, data.argumentsJson, data.files) });
+        post({ is: "result", json: call(data.name, data.argumentsJson, data.files) });
       } catch (error) {
-        tell({ is: "error", cause: lastLine(error) });
+        post({ is: "error", cause: lastLine(error) });
       }
     };
-    tell({ is: "ready" });
+    post({ is: "ready" });
   },
   (error) =>
-    tell(
+    post(
       error instanceof NotServed
         ? { is: "not-served", cause: error.message }
         : { is: "unavailable", cause: lastLine(error) },

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { daysOf, isHidden, later, stepNumber, withDay, withoutStep } from "../src/days";
-import { dayOf, quantityOf, shownQuantity } from "../src/quantities";
-import { entries, read } from "../src/text";
+import { listStepDays, isHiddenJump, addTerm, stepNumber, withDay, withoutStep } from "../src/days";
+import { parseDay, parseQuantity, formatQuantity } from "../src/quantities";
+import { entries, parseValues } from "../src/text";
 
 const STORY = `calendar: 2026-01-14
 steps:
@@ -32,8 +32,8 @@ const CHINESE = {
 
 /** The steps that a user sees, each with its day. */
 function seen(text: string): [unknown, string | undefined][] {
-  const [steps, days] = [entries(read(text), "steps"), daysOf(read(text))];
-  return steps.flatMap((step, i) => (isHidden(steps, i) ? [] : [[step.id, days[i]]]));
+  const [steps, days] = [entries(parseValues(text), "steps"), listStepDays(parseValues(text))];
+  return steps.flatMap((step, i) => (isHiddenJump(steps, i) ? [] : [[step.id, days[i]]]));
 }
 
 void test("any step can be given any day", () => {
@@ -45,13 +45,13 @@ void test("any step can be given any day", () => {
     for (const day of ["2020-02-29", "2026-01-14", "2030-01-01", "2031-01-14", "2033-01-01", "2040-12-31"]) {
       const changed = withDay(STORY, i, day);
       assert.deepEqual(Object.fromEntries(seen(changed)), { ...Object.fromEntries(seen(STORY)), [id]: day }, changed);
-      assert.deepEqual(daysOf(read(changed)), daysOf(read(changed)).toSorted(), changed);
+      assert.deepEqual(listStepDays(parseValues(changed)), listStepDays(parseValues(changed)).toSorted(), changed);
     }
   }
 });
 
 void test("a new jump takes the time of its step, and no step changes its name or its number", () => {
-  const data = read(
+  const data = parseValues(
     withDay("steps:\n  - {register: a}\n  - {at: 1 min, assign: a}\n  - {renew: a}\n", 1, "2030-05-01"),
   );
   assert.deepEqual(data?.steps, [
@@ -70,10 +70,10 @@ void test("a removed step takes its jump with it, unless a fault waits for that"
 
 void test("a term ends as the law counts, and a jump that is off moves nothing", () => {
   assert.deepEqual(
-    [later("2026-01-31", "1 month"), later("2026-01-15", "5 months 28 days"), later("2026-01-15", "2 min")],
+    [addTerm("2026-01-31", "1 month"), addTerm("2026-01-15", "5 months 28 days"), addTerm("2026-01-15", "2 min")],
     ["2026-02-28", "2026-07-13", undefined],
   );
-  assert.deepEqual(daysOf(read("steps: [{jump: 1 year}, {jump: 1 day}]\nswitched_off: [step-1]")), [
+  assert.deepEqual(listStepDays(parseValues("steps: [{jump: 1 year}, {jump: 1 day}]\nswitched_off: [step-1]")), [
     "2026-01-01",
     "2026-01-02",
   ]);
@@ -82,10 +82,10 @@ void test("a term ends as the law counts, and a jump that is off moves nothing",
 void test("what a slot shows can be typed back, in both languages", () => {
   for (const written of ["5 years", "1 year 6 months", "2 min 30 s", "20 / min", "2036-01-14"]) {
     for (const notation of [ENGLISH, CHINESE])
-      assert.equal(quantityOf(shownQuantity(written, notation), notation), written);
-    assert.doesNotMatch(shownQuantity(written, CHINESE), /[a-z]/);
+      assert.equal(parseQuantity(formatQuantity(written, notation), notation), written);
+    assert.doesNotMatch(formatQuantity(written, CHINESE), /[a-z]/);
   }
-  assert.deepEqual(["3 sep 2031", "31 February 2031", "3 Smarch 2031", "5m"].map(dayOf), [
+  assert.deepEqual(["3 sep 2031", "31 February 2031", "3 Smarch 2031", "5m"].map(parseDay), [
     "2031-09-03",
     undefined,
     undefined,

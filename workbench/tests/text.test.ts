@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { unpacked } from "../src/link";
+import { unpackLink } from "../src/link";
 import {
   asList,
   drop,
@@ -11,15 +11,15 @@ import {
   get,
   insert,
   isMapping,
-  offsetOf,
+  toOffset,
   type Path,
   pathsAt,
   put,
-  read,
-  renamed,
+  parseValues,
+  withOfficeReplaced,
   swap,
   switchedOff,
-  thrown,
+  withSwitchToggled,
   type Value,
 } from "../src/text";
 
@@ -42,9 +42,11 @@ function* paths(value: Value | undefined, path: Path = []): Generator<Path> {
 
 /** Every path of the odd texts, and a few of each shipped one. */
 function* places(): Generator<[string, Path]> {
-  for (const text of ODD) for (const path of paths(read(text) ?? {})) yield [text, path];
+  for (const text of ODD) for (const path of paths(parseValues(text) ?? {})) yield [text, path];
   for (const text of shipped)
-    yield* [...paths(read(text) ?? {})].flatMap((path, i): [string, Path][] => (i % 23 === 7 ? [[text, path]] : []));
+    yield* [...paths(parseValues(text) ?? {})].flatMap((path, i): [string, Path][] =>
+      i % 23 === 7 ? [[text, path]] : [],
+    );
 }
 
 /** The values of the text after the same change in memory. */
@@ -53,7 +55,7 @@ function expected(
   path: Path,
   change: (parent: Record<string | number, unknown>, key: string | number) => void,
 ) {
-  const data = read(text);
+  const data = parseValues(text);
   change(get(data, path.slice(0, -1)) as Record<string, unknown>, path.at(-1) ?? "");
   return data;
 }
@@ -64,7 +66,7 @@ void test("a value is replaced by any text, and nothing else changes", () => {
   for (const [text, path] of places()) {
     const value = values[count++ % values.length] ?? "";
     assert.deepEqual(
-      read(put(text, path, value)),
+      parseValues(put(text, path, value)),
       expected(text, path, (parent, key) => (parent[key] = value)),
       `${path.join(".")} of ${text}`,
     );
@@ -75,12 +77,12 @@ void test("a value is replaced by any text, and nothing else changes", () => {
 void test("a key or an entry is added to every group and list, and all comments stay", () => {
   for (const [text, inner] of places()) {
     const above = inner.slice(0, -1);
-    const parent = get(read(text), above);
+    const parent = get(parseValues(text), above);
     const path = [...above, Array.isArray(parent) ? parent.length : "added"];
     const value = above.length % 2 ? { id: "new", to: ["EM"] } : [{ id: "new" }];
     const changed = put(text, path, value);
     assert.deepEqual(
-      read(changed),
+      parseValues(changed),
       expected(text, path, (into, key) => (into[key] = value)),
       changed,
     );
@@ -90,11 +92,11 @@ void test("a key or an entry is added to every group and list, and all comments 
 
 void test("a key or an entry is taken away, and its siblings stay", () => {
   for (const [text, path] of places()) {
-    if (path.length === 2 && Object.keys(get(read(text), path.slice(0, 1)) ?? {}).length === 1) continue;
+    if (path.length === 2 && Object.keys(get(parseValues(text), path.slice(0, 1)) ?? {}).length === 1) continue;
     const left = expected(text, path, (parent, key) =>
       Array.isArray(parent) ? parent.splice(Number(key), 1) : delete parent[key],
     );
-    assert.deepEqual(read(drop(text, path)), left, `${path.join(".")} of ${text}`);
+    assert.deepEqual(parseValues(drop(text, path)), left, `${path.join(".")} of ${text}`);
   }
 });
 
@@ -104,22 +106,22 @@ void test("a top-level list goes with its last entry", () => {
 
 void test("two steps change places", () => {
   for (const text of [...ODD, ...shipped]) {
-    const [first, second, ...rest] = asList(read(text)?.steps);
-    if (second) assert.deepEqual(read(swap(text, "steps", 0, 1))?.steps, [second, first, ...rest]);
+    const [first, second, ...rest] = asList(parseValues(text)?.steps);
+    if (second) assert.deepEqual(parseValues(swap(text, "steps", 0, 1))?.steps, [second, first, ...rest]);
   }
 });
 
 void test("a position of Python finds its slot after a character of two units", () => {
   const text = "steps:\n  - {say: 𝄞𝄞𝄞𝄞𝄞𝄞, at: 5m}\n";
-  assert.deepEqual(pathsAt(text, [offsetOf(text, 2, 23)]), [["steps", 0, "at"]]);
+  assert.deepEqual(pathsAt(text, [toOffset(text, 2, 23)]), [["steps", 0, "at"]]);
 });
 
 void test("a step is inserted at every place, and all comments stay", () => {
   for (const text of [...ODD, ...shipped.slice(0, 8)]) {
-    const steps = asList(read(text)?.steps);
+    const steps = asList(parseValues(text)?.steps);
     for (const i of steps.keys()) {
       const changed = insert(text, "steps", i, { id: "new", jump: "2031-01-14" });
-      assert.deepEqual(read(changed)?.steps, steps.toSpliced(i, 0, { id: "new", jump: "2031-01-14" }), changed);
+      assert.deepEqual(parseValues(changed)?.steps, steps.toSpliced(i, 0, { id: "new", jump: "2031-01-14" }), changed);
       assert.deepEqual(changed.match(/#.*/g), text.match(/#.*/g));
     }
   }
@@ -127,21 +129,21 @@ void test("a step is inserted at every place, and all comments stay", () => {
 
 void test("switches that are turned off and on again give every shipped text back", () => {
   for (const text of shipped) {
-    const off = thrown(thrown(text, "a"), "consensus.model");
-    assert.deepEqual(switchedOff(read(off)), [...switchedOff(read(text)), "a", "consensus.model"]);
-    assert.equal(thrown(thrown(off, "a"), "consensus.model"), text);
+    const off = withSwitchToggled(withSwitchToggled(text, "a"), "consensus.model");
+    assert.deepEqual(switchedOff(parseValues(off)), [...switchedOff(parseValues(text)), "a", "consensus.model"]);
+    assert.equal(withSwitchToggled(withSwitchToggled(off, "a"), "consensus.model"), text);
   }
 });
 
 void test("a link of a release gives its story", async () => {
   const stored = JSON.parse(readFileSync("../tests/released/02b1c81b/link.json", "utf8")) as Record<string, string>;
   const [, version, packed = ""] = new URL(stored.link ?? "").hash.split("/");
-  assert.deepEqual([version, await unpacked(packed)], ["1", stored.text]);
+  assert.deepEqual([version, await unpackLink(packed)], ["1", stored.text]);
 });
 
 void test("a fault or a step goes with the changes that name it", () => {
   const story = "steps: [{id: a}, {id: b}]\nask: ";
-  const left = (ask: string) => read(dropEvent(story + ask, ["steps", 0]));
+  const left = (ask: string) => parseValues(dropEvent(story + ask, ["steps", 0]));
   assert.deepEqual(left("{but_for: [a, b, a.at=2 s, ab]}"), { steps: [{ id: "b" }], ask: { but_for: ["b", "ab"] } });
   assert.deepEqual(left("[{but_for: [a]}, {owner: a}]")?.ask, [{ but_for: [] }, { owner: "a" }]);
   assert.deepEqual(left("{owner: a}\nswitched_off: [a, b]")?.switched_off, ["b"]);
@@ -151,16 +153,16 @@ void test("an office is renamed in keys, values and changes, and not in words or
   const text = (code: string) =>
     `offices: {${code}: {}, EM: {}} # DE\nsteps: [{say: DE, x: {words: DE, to: ["${code}", DEAL]}}]\nbut_for: [central=${code}]\n`;
 
-  assert.equal(renamed(text("DE"), "DE", "NO"), text("NO"));
+  assert.equal(withOfficeReplaced(text("DE"), "DE", "NO"), text("NO"));
 });
 
 for (const parties of [" [Alice, Bob]", "\n  - Alice\n  - Bob:", "\n- Alice\n- id: Bob"]) {
   void test(`nodes, transfer and the parties ${JSON.stringify(parties)} are edited under the format's own keys`, () => {
     const text = `nodes: [US, JP] # two\nparties:${parties}\nsteps:\n  - transfer: {right: P1, to: Bob}\n`;
     const steps = [{ assign: { right: "P1", to: "Bob" } }];
-    assert.deepEqual(read(text), { offices: ["US", "JP"], parties: { Alice: {}, Bob: {} }, steps });
+    assert.deepEqual(parseValues(text), { offices: ["US", "JP"], parties: { Alice: {}, Bob: {} }, steps });
 
-    assert.deepEqual(read(put(text, ["parties", "Carol"], {}))?.parties, { Alice: {}, Bob: {}, Carol: {} });
+    assert.deepEqual(parseValues(put(text, ["parties", "Carol"], {}))?.parties, { Alice: {}, Bob: {}, Carol: {} });
     assert.match(drop(text, ["offices", 1]), /^offices: \[US\] # two\n/);
     assert.match(put(text, ["steps", 0, "assign", "to"], "Alice"), /- assign: \{right: P1, to: Alice\}\n$/);
     assert.deepEqual(pathsAt(text, [text.indexOf("P1")]), [["steps", 0, "assign", "right"]]);
