@@ -1,9 +1,10 @@
-"""Decides whether an unused place stops the import.
+"""Decide whether a column that the import does not read is important enough to stop it.
 
-It does only if its name, as whole words, and its values both say that it is a status, a kind or an owner. A date or a
-flag of the grant or of an end is a status too. Any weaker doubt is a note.
+An unused column, or path in XML or JSON, stops the import only if both its name (matched as whole words) and its values
+show that it holds a status, a kind of right or an owner. A date or a yes/no flag for the grant or the end of a right
+counts as a status. Anything weaker becomes a note.
 
-Not here: finding the doubts, which takes parts of words and either sign alone (`places`, `doubts`, `owner_places`).
+`places`, `doubts` and `owner_places` find the suspect columns. For them, part of a word or the values alone are enough.
 """
 
 import re
@@ -20,7 +21,7 @@ from ipchain.register_files.records import ImportIssue
 from ipchain.register_files.statuses import is_dead, is_live
 
 # Chinese, Japanese and Korean have no spaces between words, so their terms match anywhere.
-_NAMES: Final = {
+_NAME_PATTERNS: Final = {
     "status": r"\b(?:statu[st]s?|statuses|state|stato|estado|situa[ct]\w+|etat|stand|stage|phase|disposition|статус)\b"
     r"|状态|despacho",
     "kind": r"\b(?:kinds?|types?|typ|tipo|categor(?:y|ia|ie)|natur(?:e|eza)?|art)\b|类型|種別",
@@ -35,91 +36,98 @@ _NAMES: Final = {
     "owner_rank": r"^(?:recorded|assignment|transfer|execution) date$",
     "published": r"\b(?:publi\w+|gazette|journal|bulletin|notice|status|updated?|changed?|as of)\b|^dat[aeum]+$",
 }
-_EVENTS: Final = {
+_EVENT_PATTERNS: Final = {
     "registered": r"grant(?:ed)?|regist(?:ered|ration|ro)|issued?|conce[sd]\w+|erteil\w+|eintrag\w+|delivr\w+"
     r"|授权\w*|登録\w*",
     "ended": r"withdr\w+|abandon\w*|cancel\w*|laps\w+|revo[ck]\w+|surrender\w*|terminat\w+|ceas\w+",
     "restored": r"restor\w+|reinstat\w+|reviv\w+",
 }
-_FLAGS: Final = f"{_EVENTS['registered']}|{_EVENTS['ended']}|expired|(?:in)?active|(?:in)?valid"
-_FILLERS: Final = re.compile(
+_FLAG_PATTERN: Final = f"{_EVENT_PATTERNS['registered']}|{_EVENT_PATTERNS['ended']}|expired|(?:in)?active|(?:in)?valid"
+_FILLER_WORDS: Final = re.compile(
     r"\b(?:is|was|has|been|now|currently|still|flag|indicator|in|y|n|yes|no|dates?|dt|data|datum|fecha|day|on|at|of|de|"
     r"the|effective|right|trade|(?:trade)?mark|patent|design|application|case)\b"
 )
-"""The words that may stand beside an event in a name. Any other, as in `Active ingredient`, changes the subject."""
+"""Words that a column's name may have beside an event. Any other (`Active ingredient`) changes its meaning."""
 
 
-def is_evident(places: SourceFields, field: str, name: str) -> bool:
-    """Tell whether both the name and the values of an unused place say that it holds this field."""
-    return _name_says(field, name, places.unused[name]) and values_say(places, field, name)
+def is_evident(source: SourceFields, field: str, column: str) -> bool:
+    """Return whether both the name and the values of an unused column show that it holds this field."""
+    return _name_matches_field(field, column, source.unused[column]) and values_say(source, field, column)
 
 
-def weigh(point: ImportIssue, places: SourceFields, field: str, names: Sequence[str]) -> ImportIssue:
-    """Turn the doubt about these places into a note, unless one of them evidently holds the field."""
-    return point._replace(stops=point.stops and any(is_evident(places, field, name) for name in names))
+def weigh(issue: ImportIssue, source: SourceFields, field: str, columns: Sequence[str]) -> ImportIssue:
+    """Turn an issue about these columns into a note, unless one of them evidently holds the field."""
+    stops = issue.stops and any(is_evident(source, field, column) for column in columns)
+    return issue._replace(stops=stops)
 
 
-def values_say(places: SourceFields, field: str, name: str) -> bool:
-    """Tell whether the values of an unused place are those of this field, whatever its name is."""
-    values = places.unused[name]
+def values_say(source: SourceFields, field: str, column: str) -> bool:
+    """Return whether the values of an unused column look like values of this field."""
+    values = source.unused[column]
     match field:
         case "status":
-            is_flag = _is_named_only(_FLAGS, name) and _are_most(_is_flag, values)
-            statuses = [text for text in values if _is_status(places, text)]
-            return is_flag or DOCUMENTS.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
+            if _names_only_event(_FLAG_PATTERN, column) and _at_least_half_match(_is_flag, values):
+                return True
+            statuses = [text for text in values if _is_status(source, text)]
+            return DOCUMENTS.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
         case "kind":
-            kinds = [text for text in values if places.kind(text)]
-            return len(kinds) * 3 >= len(values) or holds_codes(name, values)
+            kinds = [text for text in values if source.kind(text)]
+            return len(kinds) * 3 >= len(values) or holds_codes(column, values)
         case "publication":
             return all(re.fullmatch(r"[A-Z]\d?", text) for text in values)
         case "owner" | "first_name":
-            return _are_most(lambda text: _is_name(places, text), values)
+            return _at_least_half_match(lambda text: _is_name(source, text), values)
         case "patent":  # inventors, titles or classes, which a register of marks does not have
-            return not _are_most(_is_flag, values)
+            return not _at_least_half_match(_is_flag, values)
         case "role":
             return any(field_at(text) == "owner" or OF_ANOTHER.search(normalise_words(text)) for text in values)
         case "current":
-            return _are_most(_is_flag, values)
+            return _at_least_half_match(_is_flag, values)
         case _:
-            return _are_most(DATE.match, values)
+            return _at_least_half_match(DATE.match, values)
 
 
-def _name_says(field: str, name: str, values: Sequence[str]) -> bool:
-    if field in _EVENTS:
-        return field_at(name) == field or _is_named_only(_EVENTS[field], name)
-    if field not in _NAMES:
+def _name_matches_field(field: str, column: str, values: Sequence[str]) -> bool:
+    if field in _EVENT_PATTERNS:
+        return field_at(column) == field or _names_only_event(_EVENT_PATTERNS[field], column)
+    if field not in _NAME_PATTERNS:
         return False
-    if field == "status" and _is_named_only(_FLAGS, name):
+    if field == "status" and _names_only_event(_FLAG_PATTERN, column):
         return True
     if field == "status" and DOCUMENTS.issubset(map(normalise_words, values)):
         field = "kind"  # `Document type` tells applications from grants
-    is_of_party = field in {"role", "current", "until", "first_name", "owner_rank"}
-    words = words_of(name.rpartition("/")[2] if is_of_party else name)
-    return field_at(name) == field or re.search(_NAMES[field], words) is not None
+
+    is_party_detail = field in {"role", "current", "until", "first_name", "owner_rank"}
+    words = words_of(column.rpartition("/")[2] if is_party_detail else column)
+    return field_at(column) == field or re.search(_NAME_PATTERNS[field], words) is not None
 
 
-def _is_named_only(pattern: str, name: str) -> bool:
-    """Tell whether the last step of a path that is more than fillers names one of these events, and nothing else."""
-    steps = (" ".join(_FILLERS.sub("", words_of(step)).split()) for step in reversed(name.split("/")))
-    words = next(filter(None, steps), "").split()
-    return bool(words) and all(re.fullmatch(pattern, word) for word in words)
+def _names_only_event(pattern: str, column: str) -> bool:
+    """Return whether every word of a column's name, apart from filler words, matches the pattern.
+
+    Of a path, only the last step that has more than filler words counts.
+    """
+    for step in reversed(column.split("/")):
+        if words := _FILLER_WORDS.sub("", words_of(step)).split():
+            return all(re.fullmatch(pattern, word) for word in words)
+    return False
 
 
-def _are_most(test: Callable[[str], object], values: Sequence[str]) -> bool:
-    return sum(bool(test(text)) for text in values) * 2 >= len(values)
+def _at_least_half_match(predicate: Callable[[str], object], values: Sequence[str]) -> bool:
+    return sum(bool(predicate(text)) for text in values) * 2 >= len(values)
 
 
 def _is_flag(text: str) -> bool:
     return yes_or_no(text) is not None
 
 
-def _is_status(places: SourceFields, text: str) -> bool:
-    is_mapped = normalise_words(text) in {normalise_words(word) for word, _ in places.hints.statuses}
-    is_word = any(map(str.isalpha, text))
-    return is_mapped or (is_word and bool(places.state(text) or is_dead(text) or is_live(text)))
+def _is_status(source: SourceFields, text: str) -> bool:
+    is_mapped = normalise_words(text) in {normalise_words(word) for word, _ in source.hints.statuses}
+    has_letters = any(map(str.isalpha, text))
+    return is_mapped or (has_letters and bool(source.state(text) or is_dead(text) or is_live(text)))
 
 
-def _is_name(places: SourceFields, text: str) -> bool:
+def _is_name(source: SourceFields, text: str) -> bool:
     text = ASSIGNED_ON.sub("", text)
     is_mostly_letters = sum(map(str.isalpha, text)) >= max(1, sum(map(str.isdigit, text)))
-    return is_mostly_letters and not (_is_flag(text) or DATE.match(text) or _is_status(places, text))
+    return is_mostly_letters and not (_is_flag(text) or DATE.match(text) or _is_status(source, text))

@@ -1,4 +1,7 @@
-"""What a place in a nested record probably holds, by the usual names of columns."""
+"""Guess which field a path in an XML or JSON record holds, and which kind of right a file is about.
+
+The guesses rest on the usual names of columns, which `columns` lists.
+"""
 
 import re
 from collections.abc import Sequence
@@ -16,55 +19,74 @@ OF_ANOTHER: Final = re.compile(
     r"event|histor|former|previous|parent|child|related|cit(?:ed|ation)|famil|opp?osi|opponent|assignment|assignor|"
     r"licen[cs]|basic|hague agreement|foreign|\bpct|entity status|image|\b[ci]pcr?\b|(?:renewal|fee|payment) status"
 )
-"""In the name of what describes another right, party or time."""
-_FILLERS: Final = re.compile(
+"""Matches the name of a column that describes another right, another party or an earlier time."""
+_FILLER_WORDS: Final = re.compile(
     r"\b(?:bag|list[ae]?|text|details|info|specification|value|item|full|completo|publishing)\b"
 )
-_SHOWS_KIND: Final = {
+_KIND_PATTERNS: Final = {
     "trade-mark": r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke|商[标標]",
     "design": r"locarno|design (?:number|id)|\bdesigns\b",
     "patent": r"patent(?! (?:att|ag|off))|inventors?\b|invention|発明|发明|专利",
 }
 _PATENT_DOCUMENT: Final = re.compile(r"[A-Z]{2}\W?\d{6,}\W?[AB]\d|CN\W?1\d{8}\W?[AB]")
-_TITLES: Final = {
+_KIND_BY_TITLE_COLUMN: Final = {
     f"{noun} {word}": kind
     for noun, kind in (("invention", "patent"), ("industrial design", "design"), ("utility model", "utility-model"))
     for word in ("name", "title")
 }
-_IPC: Final = re.compile(r"\b[A-H]\d\d[A-Z] *\d+/\d\d")
-_SURE: Final = frozenset(("number", "registration_number", "kind", "office", "words", "status", *DATES[:5]))
+_IPC_SYMBOL: Final = re.compile(r"\b[A-H]\d\d[A-Z] *\d+/\d\d")
+_SINGLE_VALUED_FIELDS: Final = frozenset(
+    ("number", "registration_number", "kind", "office", "words", "status", *DATES[:5])
+)
+
+_Candidate = tuple[tuple[int, int], str]
+"""A path that may hold a field, after its sort key: (rank of its name, depth). The lowest key fits best."""
 
 
 def words_of(name: str) -> str:
-    """`applicantBag/@Name` as `applicant bag name`. JSON that was made from XML keeps prefixes such as `reg:`."""
+    """Turn a column's name or path into lower-case words: `applicantBag/@Name` becomes `applicant bag name`.
+
+    Namespace prefixes such as `reg:` are dropped. JSON that was converted from XML still has them.
+    """
     return normalise_words(" ".join(header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
 
 
 @lru_cache(maxsize=4096)
 def meaning_at(steps: Steps) -> Meaning | None:
-    """The field that the last steps name. Of a party, only the name counts."""
-    names = [name for step in steps if (name := _FILLERS.sub("", words_of(step)).strip())]
+    """Guess the field from the last steps of a path, or return None. Inside an owner, only the name is a field."""
+    step_words = (_FILLER_WORDS.sub("", words_of(step)).strip() for step in steps)
+    names = [words for words in step_words if words]
     if not names or OF_ANOTHER.search(" ".join(names[:-1])):
         return None
-    *outer, last = map(meaning_of, names)
-    if any(one and one.field == "owner" for one in outer):
-        party = next((one for one in (last, *reversed(outer)) if not one or one.field != "owner or words"), None)
-        return party if party and party.field == "owner" else None
-    meaning = meaning_of(" ".join(names[-2:])) or last
+
+    *outer_meanings, last_meaning = map(meaning_of, names)
+    if any(outer and outer.field == "owner" for outer in outer_meanings):
+        for candidate in (last_meaning, *reversed(outer_meanings)):
+            if candidate is None or candidate.field not in {"owner", "owner or words"}:
+                return None
+            if candidate.field == "owner":
+                return candidate
+
+    meaning = meaning_of(" ".join(names[-2:])) or last_meaning
     return meaning if meaning and meaning.field not in BY_CONTEXT else None
 
 
 def is_ignored(name: str, hints: Hints) -> bool:
-    """True for a column or place that the user has left out, also with an element around it."""
+    """Return whether the user's `ignore` names this column or path, or an element that encloses it."""
     steps = tuple(name.split("/"))
-    return any(
-        normalise_words(path) == normalise_words(name) or any(fits(path, steps[: at + 1]) for at in range(len(steps)))
-        for path in hints.ignore
-    )
+    for ignored_path in hints.ignore:
+        if normalise_words(ignored_path) == normalise_words(name):
+            return True
+        if any(fits(ignored_path, steps[: index + 1]) for index in range(len(steps))):
+            return True
+    return False
 
 
 def may_hold(field: str, name: str, values: Sequence[str]) -> bool:
-    """False for a date that is yes or no, for a number around the records, and for a `no` that counts them."""
+    """Return whether a column with this name and these values can hold the field.
+
+    A yes/no column is no date. Neither a row counter nor a number outside the records is the number of a right.
+    """
     if field == "number" and name.startswith("../"):
         return False
     if field == "number" and words_of(name.rpartition("/")[2]) in {"n", "no", "nr", "num"}:
@@ -73,71 +95,128 @@ def may_hold(field: str, name: str, values: Sequence[str]) -> bool:
 
 
 def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
-    """The fields that the user has not named, each with the places that fit best. These must agree."""
-    found: dict[str, list[tuple[tuple[int, int], str]]] = {}
-    named = [path for _, column in hints.columns for path in alternatives(column)]
-    lists = (place for place in root.below()[1:] if place.is_list and (place.children or place.repeats))
-    listed = {one.path for place in lists for one in place.below()}
-    has_application_number = any("application number" in words_of(name) for name in root.children)
-    for place in root.below():
-        meaning = meaning_at(place.steps) if place.values else None
-        if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
-            continue
-        if not may_hold(meaning.field, place.path, list(place.values)):
-            continue
-        if meaning == meaning_of("renewal date"):
-            continue  # the last renewal, the next, or a fee
-        # Deep in a record, `status` and `number` may be those of anything.
-        is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
-        if is_vague and not meaning_of(" ".join(place.steps[-2:])):
-            continue
-        if meaning.field == "number" and "id" in words_of(place.steps[-1]).split() and has_application_number:
-            continue  # perhaps the key of a database
-        if meaning.field in {"owner", "classes"} or (meaning.field in _SURE and place.path not in listed):
-            words = words_of(place.path)  # one application can have several designs
-            is_design = words == "design number" and min(map(len, place.values)) > 4  # else it only counts them
-            rank = 99 if "first" in words else -1 if is_design else meaning.rank
-            found.setdefault(meaning.field, []).append(
-                ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
-            )
-    best = {field: sorted(places) for field, places in found.items() if field not in dict(hints.columns)}
-    initials = {place.path for place in root.below() if not any(text[1:] for text in place.values)}
-    owners = [one for at, one in enumerate(best.pop("owner", [])) if not at or one[1] not in initials]
-    columns = [(field, f"./{path}") for field, places in best.items() for rank, path in places if rank == places[0][0]]
-    if owners and all(rank > owners[0][0] for rank, _ in owners[1:]):
+    """Return (field, path) pairs with the best paths for each field that the user has not mapped.
+
+    If several paths fit a field equally well, all are returned, and their values must agree.
+    """
+    mapped_fields = dict(hints.columns)
+    candidates_by_field = {
+        field: sorted(candidates)
+        for field, candidates in _find_candidates(root, hints).items()
+        if field not in mapped_fields
+    }
+    owners = candidates_by_field.pop("owner", [])
+    paths_of_initials = {node.path for node in root.below() if all(len(text) <= 1 for text in node.values)}
+    owners[1:] = [(key, path) for key, path in owners[1:] if path not in paths_of_initials]
+
+    columns: list[tuple[str, str]] = []
+    for field, candidates in candidates_by_field.items():
+        best_key = candidates[0][0]
+        columns += [(field, f"./{path}") for key, path in candidates if key == best_key]
+
+    has_single_best_owner = owners and all(key > owners[0][0] for key, _ in owners[1:])
+    if has_single_best_owner:
         columns.append(("owner", " | ".join(f"./{path}" for _, path in owners)))
     return tuple(columns)
 
 
+def _find_candidates(root: Place, hints: Hints) -> dict[str, list[_Candidate]]:
+    """Find the paths that may hold each field, among those that the user has neither mapped nor ignored."""
+    mapped_paths = [path for _, column in hints.columns for path in alternatives(column)]
+    lists = (node for node in root.below()[1:] if node.is_list and (node.children or node.repeats))
+    paths_in_lists = {node.path for list_node in lists for node in list_node.below()}
+    has_application_number = any("application number" in words_of(name) for name in root.children)
+
+    candidates: dict[str, list[_Candidate]] = {}
+    for node in root.below():
+        meaning = meaning_at(node.steps) if node.values else None
+        if not meaning or is_ignored(node.path, hints) or any(fits(path, node.steps) for path in mapped_paths):
+            continue
+        if not may_hold(meaning.field, node.path, list(node.values)):
+            continue
+        if meaning == meaning_of("renewal date"):
+            continue  # may be the last renewal, the next one, or a fee
+        # Deep in a record, `status` and `number` may belong to anything.
+        is_vague = node.steps[1:] and words_of(node.steps[-1]) in {"status", "number", "title"}
+        if is_vague and not meaning_of(" ".join(node.steps[-2:])):
+            continue
+        if meaning.field == "number" and "id" in words_of(node.steps[-1]).split() and has_application_number:
+            continue  # perhaps a database key
+
+        is_single_valued = meaning.field in _SINGLE_VALUED_FIELDS
+        if meaning.field in {"owner", "classes"} or (is_single_valued and node.path not in paths_in_lists):
+            depth = len(node.steps) if is_single_valued else 0
+            key = (_rank_name(node, meaning), depth)
+            candidates.setdefault(meaning.field, []).append((key, node.path))
+    return candidates
+
+
+def _rank_name(node: Place, meaning: Meaning) -> int:
+    """Rank a path by how well its name fits the field. The lowest rank wins."""
+    words = words_of(node.path)
+    if "first" in words:
+        return 99
+    # One application can have several designs, so a design's number wins, unless it is so short that it only counts.
+    if words == "design number" and min(map(len, node.values)) > 4:
+        return -1
+    return meaning.rank
+
+
 def sign_of_patents(sheets: Sequence[Sheet]) -> str:
-    """A column that no register of marks has, by its name or its IPC symbols; none if any column speaks of marks."""
+    """Find a column that no trade mark register has, by its name or by the IPC symbols in it.
+
+    Return an empty string if there is none, if the kind of right is already clear, or if any column mentions marks.
+    """
     columns = {name: values for sheet in sheets for name, values in sheet.values.items() if values}
-    if any(map(kind_shown, sheets)) or re.search(_SHOWS_KIND["trade-mark"], " ".join(map(words_of, columns))):
+    if any(map(kind_shown, sheets)) or re.search(_KIND_PATTERNS["trade-mark"], " ".join(map(words_of, columns))):
         return ""
-    named = (
-        name for name in columns if re.search(r"inventor(?!y)|invention|locarno|\bipc\b|発明|发明|발명", words_of(name))
-    )
-    coded = (name for name, values in columns.items() if _IPC.search(values[0]))
-    return next(named, "") or next(coded, "")
+
+    name_pattern = r"inventor(?!y)|invention|locarno|\bipc\b|発明|发明|발명"
+    by_name = (name for name in columns if re.search(name_pattern, words_of(name)))
+    by_symbols = (name for name, values in columns.items() if _IPC_SYMBOL.search(values[0]))
+    return next(by_name, "") or next(by_symbols, "")
 
 
 def kind_shown(sheet: Sheet) -> str:
-    """The kind of right that the names show, if any."""
-    coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
-    numbers = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "number")
-    if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values) or any(
-        _PATENT_DOCUMENT.fullmatch(text) for values in numbers for text in values
-    ):
+    """Infer the kind of right from a sheet's document numbers and column names. Empty if nothing shows it."""
+    if _has_patent_documents(sheet):
         return "patent"
-    used = " ".join(map(words_of, (sheet.records, *sheet.columns)))
-    others = " ".join(words_of(name) for name in sheet.values if not name.startswith("../")) if sheet.is_xml else ""
-    # An unused name with `mark` in it shows least.
-    signs = [*((kind, used) for kind in _SHOWS_KIND), *((kind, others) for kind in ("design", "patent"))]
-    classes = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "classes")
-    otherwise = "trade-mark" if any(not any(map(_IPC.search, values)) for values in classes) else ""
-    shown = next((kind for kind, names in signs if re.search(_SHOWS_KIND[kind], names)), otherwise)
-    # Designs and utility models have a `patent holder` too.
-    titled = {
-        _TITLES[words] for name, values in sheet.values.items() if values and (words := words_of(name)) in _TITLES
-    }
-    return titled.pop() if len(titled) == 1 and shown == "patent" else shown
+
+    kind = _infer_kind_from_columns(sheet)
+    # Designs and utility models have a `patent holder` too, so a column such as `Utility model title` overrules it.
+    filled_columns = (words_of(name) for name, values in sheet.values.items() if values)
+    title_kinds = {_KIND_BY_TITLE_COLUMN[words] for words in filled_columns if words in _KIND_BY_TITLE_COLUMN}
+    if kind == "patent" and len(title_kinds) == 1:
+        return title_kinds.pop()
+    return kind
+
+
+def _has_patent_documents(sheet: Sheet) -> bool:
+    publications = (text for values in _list_column_values(sheet, "publication") for text in values)
+    if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for text in publications):
+        return True
+    numbers = (text for values in _list_column_values(sheet, "number") for text in values)
+    return any(map(_PATENT_DOCUMENT.fullmatch, numbers))
+
+
+def _infer_kind_from_columns(sheet: Sheet) -> str:
+    used_names = " ".join(map(words_of, (sheet.records, *sheet.columns)))
+    for kind, pattern in _KIND_PATTERNS.items():
+        if re.search(pattern, used_names):
+            return kind
+
+    if sheet.is_xml:
+        all_names = " ".join(words_of(name) for name in sheet.values if not name.startswith("../"))
+        for kind in ("design", "patent"):  # `mark` in the name of an unused element is too weak a sign
+            if re.search(_KIND_PATTERNS[kind], all_names):
+                return kind
+
+    for classes in _list_column_values(sheet, "classes"):
+        if not any(map(_IPC_SYMBOL.search, classes)):
+            return "trade-mark"
+    return ""
+
+
+def _list_column_values(sheet: Sheet, field: str) -> list[Sequence[str]]:
+    """List the sample values of each column that is read as this field."""
+    return [sheet.values.get(name, ()) for name, column_field in sheet.columns.items() if column_field == field]

@@ -1,4 +1,7 @@
-"""The kind or status that stands above some records: a sheet `Abandoned`, a list `utilityModels`, a gazette's part."""
+"""Take the kind of right or the status from the heading above a group of records, where no column gives it.
+
+A heading is the name of a worksheet (`Abandoned`), of a JSON list (`utilityModels`), or of a section of a gazette.
+"""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,98 +17,125 @@ from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.suggestions import format_short_list
 
-_FILLERS: Final = re.compile(r"\b(?:(?:application|case|right|registration)s?|(?<!filed )(?<!published )\d+)\b")
+_FILLER_WORDS: Final = re.compile(r"\b(?:(?:application|case|right|registration)s?|(?<!filed )(?<!published )\d+)\b")
 """`Filed 2015` gives the year, and no status."""
-_PART: Final = "(?:section|part|group|list|chapter)"
-_TITLE: Final = re.compile(rf"(?:{_PART} )?(?:type|title|heading|caption|kind|category)|h ?\d?|{_PART} (?:name|status)")
-_PHASES: Final = (Phase.PENDING, Phase.PROTECTED, Phase.ENDED)
+_SECTION: Final = "(?:section|part|group|list|chapter)"
+_TITLE_NAME: Final = re.compile(
+    rf"(?:{_SECTION} )?(?:type|title|heading|caption|kind|category)|h ?\d?|{_SECTION} (?:name|status)"
+)
+_PHASE_ORDER: Final = (Phase.PENDING, Phase.PROTECTED, Phase.ENDED)
 
 
 class XmlHeadings:
-    """Follows the elements of a document outside its records."""
+    """Tracks the headings that are in force while an XML document is parsed."""
 
     def __init__(self) -> None:
-        self._open: list[dict[str, str]] = []
-        """For each open element: its name, and then its titles by the name of their attribute or element."""
+        self._open_elements: list[dict[str, str]] = []
+        """For each open element: its own name under the empty key, then its titles by attribute or child element."""
 
     def start(self, tag: str, attributes: Mapping[str, str]) -> None:
         """Open an element."""
         name = tag.rpartition(":")[2]
-        self._open.append({"": name} | {key: text[:100] for key, text in attributes.items() if _is_title(name, key)})
+        titles = {key: text[:100] for key, text in attributes.items() if _is_title(name, key)}
+        self._open_elements.append({"": name} | titles)
 
     def end(self, text: str) -> None:
-        """Close an element. A title replaces the last one of its name, and those after that: `h1` ends `h2`."""
-        name = self._open.pop()[""]
-        if self._open and _is_title((titles := self._open[-1])[""], name):
-            while name in titles:
-                titles.popitem()
-            titles[name] = text.strip()[:100]
+        """Close an element. A title replaces the previous one of the same name and all later ones: `h1` ends `h2`."""
+        name = self._open_elements.pop()[""]
+        if not self._open_elements:
+            return
+        parent_titles = self._open_elements[-1]
+        if _is_title(parent_titles[""], name):
+            while name in parent_titles:
+                parent_titles.popitem()
+            parent_titles[name] = text.strip()[:100]
 
     def current(self) -> tuple[str, ...]:
-        """The headings of a record at this place, the outermost first."""
-        return tuple(text for titles in self._open for text in titles.values())
+        """Return the headings at the parser's current position, the outermost first."""
+        return tuple(text for titles in self._open_elements for text in titles.values())
 
 
 @lru_cache(maxsize=1024)
 def _is_title(element: str, name: str) -> bool:
-    return any(_TITLE.fullmatch(words_of(text)) for text in (name, f"{element} {name}"))
+    return any(_TITLE_NAME.fullmatch(words_of(text)) for text in (name, f"{element} {name}"))
 
 
 def take_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
-    """Give the rows what their headings say and no column does, and return notes on that."""
-    counted = {"kind": _take_kinds(sheets, hints), "status": _take_statuses(sheets, hints)}
-    return [
-        f"the records below {format_short_list(map(quote_for_scenario, headings), 5)} have that {field}; 'ignore' a heading that misleads"
-        for field, headings in counted.items()
-        if headings
-    ]
+    """Fill in the kind and status of rows from their headings, where no column gives them. Return notes on that."""
+    used_headings = {"kind": _apply_kinds(sheets, hints), "status": _apply_statuses(sheets, hints)}
+    notes = []
+    for field, headings in used_headings.items():
+        if headings:
+            heading_list = format_short_list(map(quote_for_scenario, headings), 5)
+            notes.append(f"the records below {heading_list} have that {field}; 'ignore' a heading that misleads")
+    return notes
 
 
-def _take_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
-    """One kind above all records shows little, because a gazette of patents has utility models too."""
-    titles = (sheet.name.rpartition("/")[2] for sheet in sheets)  # also of a sheet without records
-    if len({said_by(heading).kind for heading in (*_by_heading(sheets, "kind", hints), *titles)} - {""}) < 2:
+def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+    """Set each row's kind from its heading, and return the headings that were used.
+
+    The headings must name at least two kinds. One alone proves little, as a patent gazette has utility models too.
+    """
+    sheet_titles = (sheet.name.rpartition("/")[2] for sheet in sheets)  # a sheet without records counts too
+    headings = (*_group_rows_by_heading(sheets, "kind", hints), *sheet_titles)
+    kinds = {said_by(heading).kind for heading in headings} - {""}
+    if len(kinds) < 2:
         return []
-    below = _by_heading((sheet for sheet in sheets if "kind" not in sheet.columns.values()), "kind", hints)
-    below.pop("", None)
-    for heading, rows in below.items():
+
+    sheets_without_kind = (sheet for sheet in sheets if "kind" not in sheet.columns.values())
+    rows_by_heading = _group_rows_by_heading(sheets_without_kind, "kind", hints)
+    rows_by_heading.pop("", None)
+    for heading, rows in rows_by_heading.items():
         for row in rows:
             row.fields["kind"] = said_by(heading).kind
-    return [*below]
+    return list(rows_by_heading)
 
 
-def _take_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
-    """A table that is only joined to the rights, such as `Oppositions`, gives no status by its name."""
-    with_status = [sheet for sheet in sheets if "status" in sheet.columns.values()]
-    if not all(_has_rights(sheet, hints) for sheet in with_status):
+def _apply_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+    """Set each row's status from its heading, and return the headings that were used.
+
+    The name of a table that is only joined to the rights, such as `Oppositions`, gives no status.
+    """
+    sheets_with_status = [sheet for sheet in sheets if "status" in sheet.columns.values()]
+    if not all(_lists_rights(sheet, hints) for sheet in sheets_with_status):
         return []
-    without = (sheet for sheet in sheets if "status" not in sheet.columns.values() and _has_rights(sheet, hints))
-    below = _by_heading(without, "status", hints)
-    headings = sorted(filter(None, below), key=lambda heading: _PHASES.index(_phase(heading)))
-    # One heading above all records is needed only to end them, or to overrule the flag.
-    if len(below) < 2 and not hints.status and Phase.ENDED not in map(_phase, headings):
+
+    sheets_without_status = (
+        sheet for sheet in sheets if "status" not in sheet.columns.values() and _lists_rights(sheet, hints)
+    )
+    rows_by_heading = _group_rows_by_heading(sheets_without_status, "status", hints)
+    headings = sorted(filter(None, rows_by_heading), key=lambda heading: _PHASE_ORDER.index(_parse_phase(heading)))
+    # A single heading above all records matters only if it ends them, or overrules the user's default status.
+    if len(rows_by_heading) < 2 and not hints.status and Phase.ENDED not in map(_parse_phase, headings):
         return []
-    # A right may stand below several headings, such as `All` and `Granted`. The latest stage counts.
-    latest = {_contents(row): heading for heading in headings for row in below[heading]}
-    not_pending = {_number(row) for one in headings if _phase(one) is not Phase.PENDING for row in below[one]}
-    for row in (row for rows in below.values() for row in rows):
-        if not (heading := latest.get(_contents(row))) or _is_past(row, _phase(heading)):
-            continue
-        if _phase(heading) is not Phase.PENDING or _number(row) not in not_pending:
-            row.fields["status"] = said_by(heading).status
+
+    # A right may be listed under several headings, such as `All` and `Granted`. The latest phase counts.
+    latest_heading = {_freeze_contents(row): heading for heading in headings for row in rows_by_heading[heading]}
+    later_headings = [heading for heading in headings if _parse_phase(heading) is not Phase.PENDING]
+    no_longer_pending = {_identify_right(row) for heading in later_headings for row in rows_by_heading[heading]}
+    for rows in rows_by_heading.values():
+        for row in rows:
+            heading = latest_heading.get(_freeze_contents(row))
+            if not heading:
+                continue
+            phase = _parse_phase(heading)
+            if _shows_later_phase(row, phase):
+                continue
+            if phase is not Phase.PENDING or _identify_right(row) not in no_longer_pending:
+                row.fields["status"] = said_by(heading).status
     return headings
 
 
-def _contents(row: Row) -> tuple[frozenset[tuple[str, str]], ...]:
+def _freeze_contents(row: Row) -> tuple[frozenset[tuple[str, str]], ...]:
     return tuple(frozenset(part.items()) for part in (row.fields, *row.more))
 
 
-def _number(row: Row) -> tuple[str | None, ...]:
+def _identify_right(row: Row) -> tuple[str | None, ...]:
     return tuple(map(row.fields.get, ("kind", "office", "number")))
 
 
 class Said(NamedTuple):
-    """What a heading says of the records below it."""
+    """The status and the kind of right that a heading gives to the records below it. Either may be empty."""
 
     status: str = ""
     kind: str = ""
@@ -113,52 +143,60 @@ class Said(NamedTuple):
 
 @lru_cache(maxsize=1024)
 def said_by(heading: str) -> Said:
-    """The status, the kind, or both, as in `Granted patents`. Neither if the heading says anything else."""
-    words = _FILLERS.sub("", words_of(heading)).split()
+    """Read a heading as a status, a kind, or both (`Granted patents`). With any other word in it, it gives neither."""
+    words = _FILLER_WORDS.sub("", words_of(heading)).split()
     if words in (["grace"], ["grant"]):  # the sheet of a client or an attorney
         return Said()
-    for at in range(min(len(words), 5) + 1):
-        first, last = " ".join(words[:at]), " ".join(words[at:])
-        for status, noun in ((first, last), (last, first)):
-            kind = kind_of(re.sub("ies$", "y", noun).removesuffix("s"))
-            if (kind or not noun) and (not status or state_of(status) or is_dead(status)):
+
+    for cut in range(min(len(words), 5) + 1):
+        head = " ".join(words[:cut])
+        tail = " ".join(words[cut:])
+        for status, noun in ((head, tail), (tail, head)):
+            singular = re.sub("ies$", "y", noun).removesuffix("s")
+            kind = kind_of(singular)
+            if noun and not kind:
+                continue
+            if not status or state_of(status) or is_dead(status):
                 return Said(status, kind.value if kind else "")
     return Said()
 
 
-def _by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, list[Row]]:
-    """The rows by the nearest heading that gives this field, which is empty if none does."""
+def _group_rows_by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, list[Row]]:
+    """Group the rows by the innermost heading that gives this field. Rows without one get the empty key."""
     ignored = set(map(words_of, hints.ignore))
 
     @lru_cache(maxsize=1)
-    def nearest(headings: tuple[str, ...]) -> str:
-        telling = (one for one in reversed(headings) if getattr(said_by(one), field))
-        return next((one for one in telling if words_of(one) not in ignored), "")
+    def find_innermost(headings: tuple[str, ...]) -> str:
+        for heading in reversed(headings):
+            if getattr(said_by(heading), field) and words_of(heading) not in ignored:
+                return heading
+        return ""
 
-    found: dict[str, list[Row]] = {}
-    for row in (row for sheet in sheets for row in sheet.rows):
-        found.setdefault(nearest(row.headings), []).append(row)
-    return found
+    rows_by_heading: dict[str, list[Row]] = {}
+    for sheet in sheets:
+        for row in sheet.rows:
+            rows_by_heading.setdefault(find_innermost(row.headings), []).append(row)
+    return rows_by_heading
 
 
-def _has_rights(sheet: Sheet, hints: Hints) -> bool:
+def _lists_rights(sheet: Sheet, hints: Hints) -> bool:
     fields = set(sheet.columns.values())
     return bool("owner" in fields or hints.owner) and (sheet.is_xml or not fields.isdisjoint(("words", "filed")))
 
 
 @lru_cache(maxsize=1024)
-def _phase(heading: str) -> Phase:
+def _parse_phase(heading: str) -> Phase:
     status = said_by(heading).status
     return Phase.ENDED if is_dead(status) else PHASE[State(state_of(status))]
 
 
-def _is_past(row: Row, phase: Phase) -> bool:
-    """True if the record itself shows a later stage."""
+def _shows_later_phase(row: Row, phase: Phase) -> bool:
+    """Return whether the row's own fields show that the right is past this phase."""
 
-    def has(*names: str) -> bool:
-        return any(not is_blank(row.fields.get(name, "").strip("0")) for name in names)
+    def has_any(*fields: str) -> bool:
+        return any(not is_blank(row.fields.get(field, "").strip("0")) for field in fields)
 
     if phase is Phase.PENDING:
         is_grant = state_shown(code_of(row.fields), office_of(row.fields)) == GRANT
-        return is_grant or has("registered", "registration_number", "ended")
-    return phase is Phase.PROTECTED and has("ended")
+        return is_grant or has_any("registered", "registration_number", "ended")
+    return phase is Phase.PROTECTED and has_any("ended")

@@ -1,10 +1,10 @@
-"""Gather what the rows and tables of a register say about each number.
+"""Join the rows and tables of a register into one record for each right, by its number.
 
-The main table is the one with the status and the dates; tables with the same fields continue it, and the others are
-joined by number. In a table, a further row of one number may add an owner, a class or a licence. If it says anything
-else, it is another record with a number that is taken.
+The main table is the one with the status and the dates. Tables with the same fields continue it; the others are joined
+to it by number. A further row with the same number may add an owner, a class or a licence. If it differs in anything
+else, it is refused as a second right with a duplicate number, unless it is a later notice about the same right.
 
-Not here: the meaning of the values (`reading`).
+`reading` interprets the values afterwards.
 """
 
 import re
@@ -25,378 +25,486 @@ from ipchain.register_files.records import MOST_PARTIES, Fields, InvalidField, R
 from ipchain.register_files.statuses import kind_of
 from ipchain.rights.legal_profile import Kind
 
-_NUMBERS: Final = ("number", "registration_number")
-_OF_THE_RIGHT: Final = ("status", "filed", "registered", "expires", "published", "ended")
-_SAME_RECORD: Final = (*_OF_THE_RIGHT, "words")
-_OF_PARTIES: Final = frozenset(("role", "owner_rank", "current", "until"))
-_JOINED: Final = frozenset({*_SAME_RECORD, "owner", "classes", "territory", "licensee"})
+_NUMBER_FIELDS: Final = ("number", "registration_number")
+_LIFECYCLE_FIELDS: Final = ("status", "filed", "registered", "expires", "published", "ended")
+_IDENTIFYING_FIELDS: Final = (*_LIFECYCLE_FIELDS, "words")
+_PARTY_DETAILS: Final = frozenset(("role", "owner_rank", "current", "until"))
+_JOINABLE_FIELDS: Final = frozenset({*_IDENTIFYING_FIELDS, "owner", "classes", "territory", "licensee"})
 
 Key = tuple[str, str]
-"""The kind and the number of a right, as they are compared."""
+"""The register (kind of right and office) and the normalised number of a right."""
 
 
 class Gathered(Struct, gc=False):
-    """One record: its first row in the main table, and all rows that speak of it. `fault` refuses it."""
+    """All rows about one right. `first` is its first row in the main table; a `fault` refuses the record."""
 
     first: Row
     number: str
     rows: list[Row]
     fault: InvalidField | None = None
     notices: "tuple[Gathered, ...]" = ()
-    """Further records on this right, where nothing shows which is the newest."""
+    """Further records about this right, if nothing shows which of them is the newest."""
 
 
 class Joiner:
-    """Joins the sheets of one register. One of them must have numbers. `stateless` statuses change no state."""
+    """Joins the sheets of one register, at least one of which must have a column of numbers.
+
+    `stateless` lists the status words that say nothing about the state of a right.
+    """
 
     def __init__(
         self, sheets: Sequence[Sheet], office: str = "", kind: str = "", stateless: Collection[str] = ()
     ) -> None:
-        numbered = [sheet for sheet in sheets if not _fields(sheet).isdisjoint(_NUMBERS)]
-        best = max(
-            numbered, key=lambda sheet: (len(_fields(sheet).intersection(_OF_THE_RIGHT)), "owner" in _fields(sheet))
-        )
-        self.main = [
-            sheet for sheet in numbered if _fields(sheet) == _fields(best) or (_is_whole(sheet) and _is_whole(best))
+        numbered = [sheet for sheet in sheets if not _list_fields(sheet).isdisjoint(_NUMBER_FIELDS)]
+        best_sheet = max(numbered, key=_rank_as_main_table)
+        self.main = [sheet for sheet in numbered if _continues_table(sheet, best_sheet)]
+        main_ids = set(map(id, self.main))
+        self.joined = [
+            sheet for sheet in numbered if id(sheet) not in main_ids and _list_fields(sheet) & _JOINABLE_FIELDS
         ]
-        main = set(map(id, self.main))
-        self.joined = [sheet for sheet in numbered if id(sheet) not in main and _fields(sheet) & _JOINED]
+        used_ids = main_ids | set(map(id, self.joined))
         self.notes = [
             f"{sheet.name} is not read: it has no number, or nothing to add"
             for sheet in sheets
-            if id(sheet) not in main and not any(sheet is one for one in self.joined)
+            if id(sheet) not in used_ids
         ]
         self.repeated: list[Repeat] = []
         self._has_check_digits = any(
             _CHECK_DIGIT.fullmatch(row.fields.get("number", "")) for sheet in self.main for row in sheet.rows[:200]
         )
-        self._numbers: dict[str, str] = {}
-        self._documents: dict[tuple[str, str], str] = {}
-        self._office, self._usual_kind = office, kind
-        self._stateless = set(map(normalise_words, stateless))
+        self._normalised_numbers: dict[str, str] = {}
+        self._first_documents: dict[tuple[str, str], str] = {}
+        self._office = office
+        self._default_kind = kind
+        self._stateless_statuses = set(map(normalise_words, stateless))
         self._spellings: dict[str, tuple[str, ...]] = {}
 
     def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[Gathered]:
-        """Each record in the order of the main table, but for repeated ones and those `published` again later."""
+        """Return the joined records in the order of the main table, without duplicates.
+
+        `published` reads a row's publication date. If it is given, only the newest publication of each right is kept.
+        """
+        records, by_key = self._read_main_rows(published)
+        for sheet in self.joined:
+            self._join(sheet, by_key)
+
+        nested_row_ids = {id(row) for sheet in self.main if not sheet.is_table for row in sheet.rows}
+        path_row_ids = nested_row_ids & {id(row) for sheet in self.main if sheet.records for row in sheet.rows}
+        groups = []  # the records that share a number, and whether they are notices about one right
+        for group in by_key.values():
+            if len(group) > 1:
+                are_notices = id(group[0].first) in path_row_ids and self._describe_same_right(group)
+                groups.append((group, are_notices))
+
+        if published and groups:
+            for group, are_notices in groups:
+                self._keep_newest(group, published, are_notices=are_notices)
+            table_groups = [group for group, _ in groups if id(group[0].first) not in nested_row_ids]
+            _refuse_changed_owners(table_groups, records)
+        for group, are_notices in groups:
+            self._merge(group, rows_add_up=id(group[0].first) not in nested_row_ids, are_notices=are_notices)
+
+        self.repeated.sort(key=lambda repeat: (repeat.file, repeat.row))
+        return (record for record in records if record.rows)
+
+    def _read_main_rows(
+        self, published: Callable[[Row], date | None] | None
+    ) -> tuple[list[Gathered], dict[Key, list[Gathered]]]:
+        """Start a record for each row of the main table. Return all of them, and those with a valid number by key."""
         records: list[Gathered] = []
         by_key: dict[Key, list[Gathered]] = {}
         for sheet in self.main:
-            shared = self._of_several_designs(sheet)
-            further = _rows_of_further_owners(sheet) if published else set()
-            above: Gathered | None = None
+            multi_design_numbers = self._find_multi_design_numbers(sheet)
+            co_owner_row_ids = _find_co_owner_rows(sheet) if published else set()
+            record_above: Gathered | None = None
             for row in sheet.rows:
-                if above and id(row) in further and len(above.first.more) <= MOST_PARTIES:
-                    above.first.more += ({"owner": owners_of(row), "is_below": ""},)
+                if record_above and id(row) in co_owner_row_ids and len(record_above.first.more) <= MOST_PARTIES:
+                    record_above.first.more += ({"owner": owners_of(row), "is_below": ""},)
                     if "words" not in row.fields:
                         continue
-                text = row.fields.get("number", "")
-                if text in shared and (design := _design(row)):
-                    text = design if len(design) > _LONGEST_ORDINAL else f"{text}-{design}"
-                if not text.strip("0") or is_blank(text):  # a placeholder
-                    text = registration_number(row.fields) or text
+
+                text = _choose_number_text(row, multi_design_numbers)
                 try:
-                    is_name = "is_name" in row.fields and len(text) <= _LONGEST_NAME and number_key(text)
+                    is_name = "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and number_key(text)
                     number = text if is_name else number_in(text, has_check_digits=self._has_check_digits)
                 except InvalidField as fault:
                     records.append(Gathered(row, "", [row], row.fault or fault))
-                    above = None if text else above
+                    if text:
+                        record_above = None
                     continue
-                records.append(above := Gathered(row, number, [row], row.fault))
-                number = self._of_first_document(number, row) if published else number
-                by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
-        for sheet in self.joined:
-            self._join(sheet, by_key)
-        xml = {id(row) for sheet in self.main if not sheet.is_table for row in sheet.rows}
-        by_path = xml & {id(row) for sheet in self.main if sheet.records for row in sheet.rows}
-        groups = [
-            (same, id(same[0].first) in by_path and self._are_of_one_right(same))
-            for same in by_key.values()
-            if same[1:]
-        ]
-        if published and groups:
-            for same, are_notices in groups:
-                self._keep_newest(same, published, are_notices=are_notices)
-            _refuse_changed_owners([same for same, _ in groups if id(same[0].first) not in xml], records)
-        for same, are_notices in groups:
-            self._merge(same, adds_up=id(same[0].first) not in xml, are_notices=are_notices)
-        self.repeated.sort(key=lambda one: (one.file, one.row))
-        return (record for record in records if record.rows)
 
-    def _of_first_document(self, number: str, row: Row) -> str:
-        """One number for the documents of a right: they differ only in the kind code, and have one filing date."""
-        kind = _kind_of(row.fields.get("kind", self._usual_kind))
+                record = Gathered(row, number, [row], row.fault)
+                records.append(record)
+                record_above = record
+                if published:
+                    number = self._find_canonical_number(number, row)
+                key = (self._identify_register(row), self._normalise_number(number, row))
+                by_key.setdefault(key, []).append(record)
+        return records, by_key
+
+    def _find_canonical_number(self, number: str, row: Row) -> str:
+        """Return one number for all documents of a right: they share a filing date and differ only in kind code."""
+        kind = _cached_kind_of(row.fields.get("kind", self._default_kind))
         number = _US_PUBLICATION.sub(r"US\g<1>0\2\3", number)
-        if kind is Kind.PATENT and (found := _KEEPS_NUMBER.match(number)):
-            return found[1]
-        if kind in {Kind.PATENT, Kind.UTILITY_MODEL} and "filed" in row.fields and (found := _DOCUMENT.match(number)):
-            return self._documents.setdefault((found[1], row.fields["filed"]), number)
+        if kind is Kind.PATENT and (stable_number := _STABLE_PATENT_NUMBER.match(number)):
+            return stable_number[1]
+        if kind not in {Kind.PATENT, Kind.UTILITY_MODEL} or "filed" not in row.fields:
+            return number
+        if document := _DOCUMENT_NUMBER.match(number):
+            return self._first_documents.setdefault((document[1], row.fields["filed"]), number)
         return number
 
-    def _are_of_one_right(self, same: Sequence[Gathered]) -> bool:
-        """A title can change, if kind codes or a filing date show that it is one right; a mark cannot."""
-        is_mark = _kind_of(same[0].first.fields.get("kind", self._usual_kind)) in {None, Kind.TRADE_MARK}
-        filed, words = ({one.first.fields.get(name) for one in same} for name in ("filed", "words"))
-        filed.discard(None)
-        if all(owners_of(one.first) for one in same):  # a notice with neither mark nor owner replaces nothing
-            words.discard(None)
-        may_change = not is_mark and bool(filed or all(code_of(one.first.fields) for one in same))
-        return len(filed) < 2 and (may_change or len(words) < 2)
+    def _describe_same_right(self, group: Sequence[Gathered]) -> bool:
+        """Return whether records with one number are about the same right.
 
-    def _keep_newest(self, same: list[Gathered], published: Callable[[Row], date | None], *, are_notices: bool) -> None:
-        """Rows are publications of one right if they have kind codes, or one filing date."""
-        codes, days = [code_of(one.first.fields) for one in same], [published(one.first) for one in same]
-        are_ordered = all(codes) or (all(days) and (are_notices or any("filed" in one.first.fields for one in same)))
-        if not (are_ordered and self._are_of_one_right(same)) or any(one.fault for one in same):
-            return
+        The words of a mark never change. A title may, if kind codes or a filing date show that it is the same right.
+        """
+        rows = [record.first for record in group]
+        is_mark = _cached_kind_of(rows[0].fields.get("kind", self._default_kind)) in {None, Kind.TRADE_MARK}
+        filing_dates = {row.fields["filed"] for row in rows if "filed" in row.fields}
+        titles = {row.fields.get("words") for row in rows}
+        if all(map(owners_of, rows)):  # a notice with neither mark nor owner replaces nothing
+            titles.discard(None)
+
+        title_may_change = not is_mark and bool(filing_dates or all(code_of(row.fields) for row in rows))
+        return len(filing_dates) < 2 and (title_may_change or len(titles) < 2)
+
+    def _keep_newest(
+        self, group: list[Gathered], published: Callable[[Row], date | None], *, are_notices: bool
+    ) -> None:
+        """Reduce the group to its newest records, if they are publications of one right in a known order."""
+        codes = [code_of(record.first.fields) for record in group]
+        days = [published(record.first) for record in group]
         is_dated = all(days)
-        order = [(str(day) * is_dated, code) for day, code in zip(days, codes, strict=True)]
-        last = max(order)
-        newest = [one for one, place in zip(same, order, strict=True) if place == last]
-        first = newest[0].first
-        earlier = [same[at] for at in sorted(range(len(same)), key=order.__getitem__) if order[at] != last]
-        self._carry_over([one.first for one in earlier], [one.first for one in newest])
-        for one in earlier:
+        has_filing_date = any("filed" in record.first.fields for record in group)
+        are_ordered = all(codes) or (is_dated and (are_notices or has_filing_date))
+        if not are_ordered or not self._describe_same_right(group) or any(record.fault for record in group):
+            return
+
+        sort_keys = [(str(day) if is_dated else "", code) for day, code in zip(days, codes, strict=True)]
+        newest_key = max(sort_keys)
+        in_time_order = sorted(zip(sort_keys, group, strict=True), key=lambda pair: pair[0])
+        newest = [record for key, record in in_time_order if key == newest_key]
+        earlier = [record for key, record in in_time_order if key != newest_key]
+        newest_row = newest[0].first
+
+        self._carry_over([record.first for record in earlier], [record.first for record in newest])
+        for record in earlier:
             self.notes.append("of several publications of one right, the newest counts")
-            self.repeated.append(Repeat(one.first.file, one.first.row, first.row))
-            one.rows = []
-        if max(codes) != last[1]:  # a search report can appear after the grant
-            first.fields["publication"] = max(codes)
-        same[:] = newest
+            self.repeated.append(Repeat(record.first.file, record.first.row, newest_row.row))
+            record.rows = []
+        if max(codes) != newest_key[1]:  # a search report can appear after the grant
+            newest_row.fields["publication"] = max(codes)
+        group[:] = newest
 
     def _carry_over(self, earlier: Sequence[Row], newest: Sequence[Row]) -> None:
-        """A notice does not repeat what stays the same. `earlier` is in the order of time."""
-        lasting = {name: row.fields[name] for row in earlier for name in _LASTING if _has(row, name)}
-        status = next(filter(None, map(self._status, reversed(earlier))), "")
-        classes = next(filter(None, map(_classes, reversed(earlier))), ())
+        """Fill the gaps of the newest rows from the earlier ones, since a notice does not repeat what is unchanged.
+
+        `earlier` is in chronological order.
+        """
+        carried = {name: row.fields[name] for row in earlier for name in _CARRIED_FIELDS if _has_value(row, name)}
+        last_status = next(filter(None, map(self._read_status, reversed(earlier))), "")
+        last_classes = next(filter(None, map(_list_class_parts, reversed(earlier))), ())
+
         for row in newest:
-            is_grant = code_of(row.fields) or (_has(row, "registered") and "registered" not in lasting)
-            outdated = {"expires"} if _RENEWAL.match(normalise_words(self._status(row))) else set()
-            if status and not self._status(row) and not is_grant:
-                row.fields["status"] = status
-            row.fields |= {name: text for name, text in lasting.items() if not _has(row, name) and name not in outdated}
-            row.more += () if _classes(row) else classes
+            is_grant = code_of(row.fields) or (_has_value(row, "registered") and "registered" not in carried)
+            outdated = {"expires"} if _RENEWAL.match(normalise_words(self._read_status(row))) else set()
+            if last_status and not self._read_status(row) and not is_grant:
+                row.fields["status"] = last_status
+            for name, text in carried.items():
+                if not _has_value(row, name) and name not in outdated:
+                    row.fields[name] = text
+            if not _list_class_parts(row):
+                row.more += last_classes
 
-    def _status(self, row: Row) -> str:
-        """Empty if it says nothing of the state."""
+    def _read_status(self, row: Row) -> str:
+        """Return the row's status word, or an empty string if that word says nothing about the state."""
         word = row.fields.get("status", "")
-        return word if self._stateless.isdisjoint(map(normalise_words, (word, _WITH_DECIMALS.sub(r"\1", word)))) else ""
+        spellings = (word, _WITH_DECIMALS.sub(r"\1", word))
+        return word if self._stateless_statuses.isdisjoint(map(normalise_words, spellings)) else ""
 
-    def _of_several_designs(self, sheet: Sheet) -> set[str]:
-        """The numbers of applications with several designs. Each design is a right, and goes by its own number."""
-        designs: dict[str, set[str]] = {}
+    def _find_multi_design_numbers(self, sheet: Sheet) -> set[str]:
+        """Find the numbers of applications with several designs. Each design is a right with a number of its own."""
+        designs_by_number: dict[str, set[str]] = {}
         for row in sheet.rows:
-            if _kind_of(row.fields.get("kind") or self._usual_kind) is Kind.DESIGN and (design := _design(row)):
-                designs.setdefault(row.fields.get("number", ""), set()).add(design)
-        return {number for number, found in designs.items() if number and len(found) > 1}
+            if _cached_kind_of(row.fields.get("kind") or self._default_kind) is not Kind.DESIGN:
+                continue
+            if design := _read_design_number(row):
+                designs_by_number.setdefault(row.fields.get("number", ""), set()).add(design)
+        return {number for number, designs in designs_by_number.items() if number and len(designs) > 1}
 
-    def _compared(self, number: str, row: Row) -> str:
-        """The same text for all spellings of a number. `16/123456` is `16123456`, but not `161/23456`."""
+    def _normalise_number(self, number: str, row: Row) -> str:
+        """Return the same text for all spellings of a number: `16/123456` equals `16123456`, but not `161/23456`."""
         if number.isdecimal() or "is_name" in row.fields:
             return number_key(number)
         groups = number_groups(number, country_in(row.fields.get("office", "")) or self._office)
-        whole = "".join(groups)
-        first = self._spellings.setdefault(whole, groups)
-        # Short numbers meet by chance: `101/2` is not `1012`.
-        is_other = len(whole) < 7 or (len(groups) == len(first) and groups != first)
-        return " ".join(groups) if is_other else whole
+        ungrouped = "".join(groups)
+        first_spelling = self._spellings.setdefault(ungrouped, groups)
+        # Short numbers coincide by chance: `101/2` is not `1012`.
+        is_distinct = len(ungrouped) < 7 or (len(groups) == len(first_spelling) and groups != first_spelling)
+        return " ".join(groups) if is_distinct else ungrouped
 
-    def _kind(self, row: Row) -> str:
+    def _identify_register(self, row: Row) -> str:
         word = row.fields.get("kind", "")
-        kind = _kind_of(word or "trade mark")
+        kind = _cached_kind_of(word or "trade mark")
         # The same number in the register of another office is another right.
         return (kind.value if kind else word) + row.fields.get("office", "").upper()
 
     def _join(self, sheet: Sheet, by_key: dict[Key, list[Gathered]]) -> None:
-        """Add the rows of a further table to their records."""
-        of_main = set().union(*map(_fields, self.main))
-        shared = next((name for name in _NUMBERS if name in _fields(sheet) and name in of_main), None)
-        if shared is None:
-            said = f"{sheet.name} and {self.main[0].name} have no number in common"
-            raise UnreadableRegister(said, "name the columns with 'columns: {number: NAME}'")
-        by_kind = "kind" in _fields(sheet) and "kind" in of_main
-        keys: dict[Key, list[Key]] = {}
-        for key, same in by_key.items():
-            if wanted := self._key(same[0].first, shared, by_kind=by_kind):
-                keys.setdefault(wanted, []).append(key)
-        # The main table has the last word on the status and the dates.
-        hidden = of_main & {*_OF_THE_RIGHT, "words", "office"}
-        blocks: dict[Key, list[list[Row]]] = {}
-        lost: list[Row] = []
-        last = None
+        """Add the rows of a secondary table to the records with the same number."""
+        main_fields = set().union(*map(_list_fields, self.main))
+        common_fields = main_fields & _list_fields(sheet)
+        number_field = next((name for name in _NUMBER_FIELDS if name in common_fields), None)
+        if number_field is None:
+            message = f"{sheet.name} and {self.main[0].name} have no number in common"
+            raise UnreadableRegister(message, "name the columns with 'columns: {number: NAME}'")
+
+        by_kind = "kind" in common_fields
+        record_keys: dict[Key, list[Key]] = {}  # by join key
+        for key, group in by_key.items():
+            if join_key := self._build_join_key(group[0].first, number_field, by_kind=by_kind):
+                record_keys.setdefault(join_key, []).append(key)
+
+        # The main table's status and dates take precedence.
+        overruled_fields = main_fields & {*_LIFECYCLE_FIELDS, "words", "office"}
+        blocks_by_key: dict[Key, list[list[Row]]] = {}  # a block is a run of consecutive rows with one number
+        unmatched_rows: list[Row] = []
+        previous_key = None
         for row in sheet.rows:
-            for name in hidden:
+            for name in overruled_fields:
                 row.fields.pop(name, None)
-            wanted = self._key(row, shared, by_kind=by_kind)
-            if wanted not in keys:
-                lost.append(row)
-            elif wanted == last:
-                blocks[wanted][-1].append(row)
+            join_key = self._build_join_key(row, number_field, by_kind=by_kind)
+            if join_key not in record_keys:
+                unmatched_rows.append(row)
+            elif join_key == previous_key:
+                blocks_by_key[join_key][-1].append(row)
             else:
-                blocks.setdefault(wanted, []).append([row])
-            last = wanted
-        # A table in the order of the main one has one block of rows for each time that a number stands there.
-        in_step = all(len(found) <= len(by_key[keys[wanted][0]]) for wanted, found in blocks.items())
-        for wanted, found in blocks.items():
-            for key in keys[wanted]:
-                _add(by_key[key], found, in_step=in_step, is_shared=len(keys[wanted]) > 1)
-        if lost:
+                blocks_by_key.setdefault(join_key, []).append([row])
+            previous_key = join_key
+
+        # A table in the same order as the main one has one block for each occurrence of a number there.
+        is_in_same_order = all(
+            len(blocks) <= len(by_key[record_keys[join_key][0]]) for join_key, blocks in blocks_by_key.items()
+        )
+        for join_key, blocks in blocks_by_key.items():
+            is_shared = len(record_keys[join_key]) > 1
+            for key in record_keys[join_key]:
+                _attach_blocks(by_key[key], blocks, is_in_same_order=is_in_same_order, is_shared=is_shared)
+
+        if unmatched_rows:
             self.notes.append(
-                f"{sheet.name}: {len(lost):,} of {len(sheet.rows):,} rows have no number of {self.main[0].name}, "
-                f"first row {lost[0].row}"
+                f"{sheet.name}: {len(unmatched_rows):,} of {len(sheet.rows):,} rows have no number of "
+                f"{self.main[0].name}, first row {unmatched_rows[0].row}"
             )
 
-    def _key(self, row: Row, name: str, *, by_kind: bool) -> Key | None:
-        text = row.fields.get(name, "")
-        if text not in self._numbers:
+    def _build_join_key(self, row: Row, number_field: str, *, by_kind: bool) -> Key | None:
+        """Return the key on which a row is joined, or None if it has no valid number."""
+        text = row.fields.get(number_field, "")
+        if text not in self._normalised_numbers:
             try:
-                self._numbers[text] = self._compared(number_in(text, has_check_digits=self._has_check_digits), row)
+                parsed_number = number_in(text, has_check_digits=self._has_check_digits)
+                self._normalised_numbers[text] = self._normalise_number(parsed_number, row)
             except InvalidField:
-                self._numbers[text] = ""
-        return (self._kind(row) if by_kind else "", number) if (number := self._numbers[text]) else None
+                self._normalised_numbers[text] = ""
 
-    def _merge(self, same: list[Gathered], *, adds_up: bool, are_notices: bool) -> None:
-        """Leave the first record of a number, with what later rows add; mark the others as repeated or refused."""
-        first, notices = same[0], []
-        seen = {_contents(first): first.first.row}
-        joined = _contents(first)[1 + len(first.first.more) :]
-        for later in same[1:]:
-            contents = _contents(later)
-            if contents in seen and not later.fault:
-                self.repeated.append(Repeat(later.first.file, later.first.row, seen[contents]))
+        number = self._normalised_numbers[text]
+        if not number:
+            return None
+        register = self._identify_register(row) if by_kind else ""
+        return register, number
+
+    def _merge(self, group: list[Gathered], *, rows_add_up: bool, are_notices: bool) -> None:
+        """Keep the first record of a number, with what later rows add. Mark the others as repeated or refused."""
+        first = group[0]
+        notices = []
+        row_by_contents = {_freeze_contents(first): first.first.row}
+        joined_contents = _freeze_contents(first)[1 + len(first.first.more) :]
+        for later in group[1:]:
+            contents = _freeze_contents(later)
+            has_same_joined_rows = contents[1 + len(later.first.more) :] == joined_contents
+            if contents in row_by_contents and not later.fault:
+                self.repeated.append(Repeat(later.first.file, later.first.row, row_by_contents[contents]))
                 later.rows = []
-            elif later.fault or (
-                adds_up and contents[1 + len(later.first.more) :] == joined and _continues(first.first, later.first)
-            ):
-                # A broken row may name a co-owner, so the right is not taken without it.
+            elif later.fault or (rows_add_up and has_same_joined_rows and _is_continuation(first.first, later.first)):
+                # A broken row may name a co-owner, so the right is not imported without it.
                 if later.fault and not first.fault:
                     first.fault = later.fault.at(f"row {later.first.row}")
-                seen[contents] = later.first.row
+                row_by_contents[contents] = later.first.row
                 first.rows.append(later.first)
                 later.rows = []
             elif are_notices:
                 notices.append(Gathered(later.first, later.number, later.rows))
                 later.rows = []
             else:
-                where = f" of {first.first.file}" if later.first.file != first.first.file else ""
-                why = f"number taken in row {first.first.row}{where}"
+                file_suffix = f" of {first.first.file}" if later.first.file != first.first.file else ""
+                reason = f"number taken in row {first.first.row}{file_suffix}"
                 remedy = "correct one of the two numbers, or if both are one right, keep only the row that counts"
-                later.fault = InvalidField("number", later.number, why, remedy)
+                later.fault = InvalidField("number", later.number, reason, remedy)
         first.notices = tuple(notices)
 
 
-def _rows_of_further_owners(sheet: Sheet) -> set[int]:
-    """The `id` of each row without number, status and dates that may name a co-owner of the right above it."""
-    is_bare = [row.fields.keys().isdisjoint((*_NUMBERS, *_OF_THE_RIGHT, "publication")) for row in sheet.rows]
-    if sheet.is_xml or not any(is_bare) or is_bare[0]:  # the first would be a heading
+def _choose_number_text(row: Row, multi_design_numbers: Collection[str]) -> str:
+    """Choose the text that identifies a row's right: its number, its design's number, or its registration number."""
+    text = row.fields.get("number", "")
+    if text in multi_design_numbers and (design := _read_design_number(row)):
+        text = design if len(design) > _MAX_ORDINAL_LENGTH else f"{text}-{design}"
+    if not text.strip("0") or is_blank(text):  # a placeholder
+        return registration_number(row.fields) or text
+    return text
+
+
+def _find_co_owner_rows(sheet: Sheet) -> set[int]:
+    """Return the `id` of each bare row (no number, status or dates) that may name a co-owner of the right above it."""
+    record_fields = (*_NUMBER_FIELDS, *_LIFECYCLE_FIELDS, "publication")
+    bare_flags = [row.fields.keys().isdisjoint(record_fields) for row in sheet.rows]
+    if sheet.is_xml or not any(bare_flags) or bare_flags[0]:  # a bare first row would be a heading
         return set()
-    names = {owners_of(row) for row, bare in zip(sheet.rows, is_bare, strict=True) if not bare}
-    found, has_parties, above = set(), False, ""
-    for row, bare, below in zip(sheet.rows, is_bare, [*map(owners_of, sheet.rows[1:]), ""], strict=True):
+
+    known_owners = {owners_of(row) for row, is_bare in zip(sheet.rows, bare_flags, strict=True) if not is_bare}
+    owners_below = [*map(owners_of, sheet.rows[1:]), ""]
+    row_ids = set()
+    has_clear_party = False
+    owner_above = ""
+    for row, is_bare, owner_below in zip(sheet.rows, bare_flags, owners_below, strict=True):
         owner = owners_of(row)
-        if not bare:
-            above = owner
-        elif owner not in {"", above} and _OF_PARTIES.isdisjoint(row.fields):
-            found.add(id(row))
-            # Addresses, remarks, headings and marks without a number stand in such rows too.
-            is_alone = "words" not in row.fields and owner != below
-            has_parties |= is_alone and is_whole(owner, names) and not re.search(r"\d|^c/o | by ", owner)
-    return found if has_parties else set()
+        if not is_bare:
+            owner_above = owner
+        elif owner not in {"", owner_above} and _PARTY_DETAILS.isdisjoint(row.fields):
+            row_ids.add(id(row))
+            # Such rows also hold addresses, remarks, headings, and marks without a number.
+            is_alone = "words" not in row.fields and owner != owner_below
+            if is_alone and is_whole(owner, known_owners) and not re.search(r"\d|^c/o | by ", owner):
+                has_clear_party = True
+    return row_ids if has_clear_party else set()
 
 
 def _refuse_changed_owners(groups: Sequence[Sequence[Gathered]], records: Sequence[Gathered]) -> None:
-    """Where exports overlap, records come again further down. One with another owner may then show a sale."""
-    place = {id(record): at for at, record in enumerate(records)}
-    repeats, changed = 0, []
-    for same in groups:
-        known, seen = set(), set()
-        for before, later in pairwise(same):
-            known.add(owners_of(before.first))
-            seen.add(_contents(before))
-            if place[id(later)] - place[id(before)] == 1 or not _continues(same[0].first, later.first):
+    """Refuse a right that reappears with another owner, in a file that repeats its records.
+
+    Where exports overlap, records occur again further down. Another owner may then be an assignee, not a co-owner.
+    """
+    positions = {id(record): index for index, record in enumerate(records)}
+    repeat_count = 0
+    owner_changes = []
+    for group in groups:
+        known_owners = set()
+        seen_contents = set()
+        for previous, later in pairwise(group):
+            known_owners.add(owners_of(previous.first))
+            seen_contents.add(_freeze_contents(previous))
+            is_adjacent = positions[id(later)] - positions[id(previous)] == 1
+            if is_adjacent or not _is_continuation(group[0].first, later.first):
                 continue
-            repeats += _contents(later) in seen
+            if _freeze_contents(later) in seen_contents:
+                repeat_count += 1
             owners = owners_of(later.first)
-            is_new = owners and owners not in known and "" not in known
-            if is_new and _OF_PARTIES.isdisjoint(later.first.fields):
-                changed.append((same[0], later.first))
-    for first, row in changed if repeats > max(2, len(changed)) else ():
-        why = f"row {row.row} has another owner, in a file that repeats its records"
+            is_new_owner = owners and owners not in known_owners and "" not in known_owners
+            if is_new_owner and _PARTY_DETAILS.isdisjoint(later.first.fields):
+                owner_changes.append((group[0], later.first))
+
+    if repeat_count <= max(2, len(owner_changes)):
+        return
+    for record, row in owner_changes:
+        reason = f"row {row.row} has another owner, in a file that repeats its records"
         remedy = "keep only the row that counts, or put the rows of co-owners next to each other"
-        first.fault = first.fault or InvalidField("number", first.number, why, remedy)
+        record.fault = record.fault or InvalidField("number", record.number, reason, remedy)
 
 
 def registration_number(fields: Fields) -> str:
-    """Empty where the file has only zeros or a placeholder."""
+    """Return the registration number, or an empty string if the file has only zeros or a placeholder there."""
     text = fields.get("registration_number", "")
     is_number = any(map(str.isdecimal, text.strip("0.,")))
     return _WITH_DECIMALS.sub(r"\1", text) if is_number or is_lost(text) else ""
 
 
-def _has(row: Row, name: str) -> bool:
+def _has_value(row: Row, name: str) -> bool:
     return name in row.fields and (name == "words" or not is_blank(row.fields[name]))
 
 
-def _classes(row: Row) -> tuple[Fields, ...]:
+def _list_class_parts(row: Row) -> tuple[Fields, ...]:
     return tuple(part for part in row.more if "classes" in part)
 
 
-def _design(row: Row) -> str:
+def _read_design_number(row: Row) -> str:
     return row.fields.get("design") or registration_number(row.fields)
 
 
-_kind_of: Final = lru_cache(maxsize=256)(kind_of)
-_LASTING: Final = ("words", "filed", "registered", "registration_number", "expires", "classes")
+_cached_kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_CARRIED_FIELDS: Final = ("words", "filed", "registered", "registration_number", "expires", "classes")
 _RENEWAL: Final = re.compile(
     r"(?!.*(?:\b(?:not|no(?= ren)|non|nicht|falta|sin|не)\b|未))"
     r".*(?:renew|renouv|renov|rinnov|verlang|prorrog|продл|续展|延展|^更新$)"
 )
-_DOCUMENT: Final = re.compile(r"([A-Z]{2}\W?\d{6,12})\W?[ABCUY]\d?$")
+_DOCUMENT_NUMBER: Final = re.compile(r"([A-Z]{2}\W?\d{6,12})\W?[ABCUY]\d?$")
 _US_PUBLICATION: Final = re.compile(r"^US\W?(20\d\d)/?0?(\d{6})\W?(A\d)$")
 """Search tools leave out the zero after the year."""
-_KEEPS_NUMBER: Final = re.compile(r"^((?:AU|CA|DE|ES|GB)\W?\d{6,12}|CN\W?\d{9})\W?[A-DT][1-9]?$")
-"""At these offices, the documents with one number and any kind code are those of one patent.
+_STABLE_PATENT_NUMBER: Final = re.compile(r"^((?:AU|CA|DE|ES|GB)\W?\d{6,12}|CN\W?\d{9})\W?[A-DT][1-9]?$")
+"""At these offices, documents with the same number belong to one patent, whatever their kind code.
 
-Shorter numbers of CN are from years in which a grant got a new number.
+Shorter CN numbers date from years in which a grant got a new number.
 """
-_LONGEST_ORDINAL: Final = 4
-"""A shorter number counts the designs of one application."""
+_MAX_ORDINAL_LENGTH: Final = 4
+"""A design number of up to this length is only an ordinal within its application."""
 _WITH_DECIMALS: Final = re.compile(r"^(\d{1,8})[.,]0$")
-"""Longer numbers can end in a check digit."""
-_LONGEST_NAME: Final = 200
-"""An export gives a right without a number its name instead."""
+"""A number to which a spreadsheet has added `.0`. In a longer number, the `0` can be a check digit."""
+_MAX_NAME_LENGTH: Final = 200
+"""In an ST.96 export, a right without a number has its name in that field."""
 _CHECK_DIGIT: Final = re.compile(r"[\d ]{5,}\.[1-9]")
 
 
-def _fields(sheet: Sheet) -> set[str]:
+def _list_fields(sheet: Sheet) -> set[str]:
     return set(sheet.columns.values())
 
 
-def _is_whole(sheet: Sheet) -> bool:
-    """True for a table that needs no other."""
-    return sheet.is_xml or ("owner" in _fields(sheet) and len(_fields(sheet).intersection(_OF_THE_RIGHT)) > 1)
+def _rank_as_main_table(sheet: Sheet) -> tuple[int, bool]:
+    fields = _list_fields(sheet)
+    return len(fields.intersection(_LIFECYCLE_FIELDS)), "owner" in fields
 
 
-def _add(records: list[Gathered], blocks: list[list[Row]], *, in_step: bool, is_shared: bool) -> None:
-    """Give each record of one number its block of rows, or all blocks to each."""
-    own = in_step and len(blocks) == len(records)
-    rows = [] if own or is_shared else [row for block in blocks for row in block]
-    for at, record in enumerate(records):
-        if len(records) * len(rows) > _MOST_PAIRS or is_shared:
-            why = f"{blocks[0][0].file} does not show which right of this number it means"
-            record.fault = InvalidField("number", record.number, why, "give each right a number of its own")
+def _continues_table(sheet: Sheet, main_sheet: Sheet) -> bool:
+    if _list_fields(sheet) == _list_fields(main_sheet):
+        return True
+    return _is_self_contained(sheet) and _is_self_contained(main_sheet)
+
+
+def _is_self_contained(sheet: Sheet) -> bool:
+    """Return whether a sheet describes its rights without the help of another table."""
+    fields = _list_fields(sheet)
+    return sheet.is_xml or ("owner" in fields and len(fields.intersection(_LIFECYCLE_FIELDS)) > 1)
+
+
+def _attach_blocks(
+    records: list[Gathered], blocks: list[list[Row]], *, is_in_same_order: bool, is_shared: bool
+) -> None:
+    """Give each record of one number its own block of joined rows, or else all blocks to each record.
+
+    `is_shared` means that the rows match several different rights. The records are then refused.
+    """
+    has_block_per_record = is_in_same_order and len(blocks) == len(records)
+    common_rows = []
+    if not has_block_per_record and not is_shared:
+        common_rows = [row for block in blocks for row in block]
+
+    is_ambiguous = is_shared or len(records) * len(common_rows) > _MAX_PAIRS
+    for index, record in enumerate(records):
+        if is_ambiguous:
+            reason = f"{blocks[0][0].file} does not show which right of this number it means"
+            record.fault = InvalidField("number", record.number, reason, "give each right a number of its own")
+        elif has_block_per_record:
+            record.rows += blocks[index]
         else:
-            record.rows += blocks[at] if own else rows
+            record.rows += common_rows
 
 
-_MOST_PAIRS: Final = 10_000
+_MAX_PAIRS: Final = 10_000
 
 
-def _continues(first: Row, later: Row) -> bool:
-    """True if the later row says the same of the right itself."""
-    return all(later.fields.get(name) == first.fields.get(name) for name in _SAME_RECORD)
+def _is_continuation(first: Row, later: Row) -> bool:
+    """Return whether the later row has the same status, dates and words as the first."""
+    return all(later.fields.get(name) == first.fields.get(name) for name in _IDENTIFYING_FIELDS)
 
 
-def _contents(record: Gathered) -> tuple[frozenset[tuple[str, str]], ...]:
-    """What a record says, apart from the spelling of its number; the main row comes first."""
+def _freeze_contents(record: Gathered) -> tuple[frozenset[tuple[str, str]], ...]:
+    """Return a record's fields in hashable form, without its number. The main row comes first."""
     parts: list[Fields] = [part for row in record.rows for part in (row.fields, *row.more)]
     return tuple(frozenset(item for item in part.items() if item[0] != "number") for part in parts)

@@ -1,4 +1,7 @@
-"""The records of JSON, JSON lines and XML that follows no standard: where they stand, and their rows."""
+"""Read JSON, JSON Lines and non-standard XML: find the element that holds each record, and turn the records into rows.
+
+XML is first converted to the dicts and lists that JSON would give, so that `paths` can read both alike.
+"""
 
 import json
 import re
@@ -32,349 +35,470 @@ from ipchain.register_files.statuses import kind_of, state_of
 from ipchain.suggestions import format_short_list
 
 INLINE: Final = frozenset(("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em"))
-_SAMPLE: Final = 200
-_TOP_BYTES: Final = 256 << 10
-_MOST_ELEMENTS: Final = 1_000_000
-_NEXT: Final = re.compile(r"[^\s,\ufeff\x1a]")
+_OUTLINE_DOCUMENTS: Final = 200
+_OUTLINE_BYTES: Final = 256 << 10
+_MAX_ELEMENTS: Final = 1_000_000
+_DOCUMENT_START: Final = re.compile(r"[^\s,\ufeff\x1a]")
 
 
 def is_json(raw: bytes) -> bool:
-    """True if the text begins as JSON does, also below a comment. A table may begin with `[210]`."""
-    start = rb'[\xef\xbb\xbf\xff\xfe\s]*(?:(?:```|//|#|/\*).*\n\s*)?(?:\{\s*["}]|\[\s*[\[\]{])'
-    return re.match(start, raw[:4000].replace(b"\0", b"")) is not None
+    """Return whether the text begins like JSON, possibly below a comment. A table may begin with `[210]`."""
+    pattern = rb'[\xef\xbb\xbf\xff\xfe\s]*(?:(?:```|//|#|/\*).*\n\s*)?(?:\{\s*["}]|\[\s*[\[\]{])'
+    return re.match(pattern, raw[:4000].replace(b"\0", b"")) is not None
 
 
-def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """The values of a repeated name become a list."""
-    if len(item := dict(pairs)) == len(pairs):
-        return item
+def _build_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    """Build a dict from name-value pairs. The values of a repeated name become a list."""
+    json_object = dict(pairs)
+    if len(json_object) == len(pairs):
+        return json_object
+
     lists: dict[str, list[Any]] = {}
     for name, value in pairs:
         lists.setdefault(name, []).extend(value if isinstance(value, list) else [value])
     return {name: values[0] if len(values) == 1 else values for name, values in lists.items()}
 
 
-def _with_named_rows(document: object) -> object:
-    """A table as a list of objects: rows below a header, rows beside `columns`, or one object for each column."""
-    header, rows = None, None
+def _convert_table_to_objects(document: object) -> object:
+    """Convert a table into a list of objects, and return any other document unchanged.
+
+    A table is a list of rows below a header row, an object with `columns` and rows, or one object for each column.
+    """
+    header = rows = None
     if isinstance(document, list) and document:
-        header, rows = document[0], document[1:]
+        header = document[0]
+        rows = document[1:]
     elif isinstance(document, dict) and len(document) > 1:
-        first = next(iter(document.values()))
-        is_column = isinstance(first, dict) and first and all(map(str.isdecimal, first))
-        if is_column and all(isinstance(one, dict) and one.keys() == first.keys() for one in document.values()):
-            return [{name: column[row] for name, column in document.items()} for row in first]
-        header, rows = document.get("columns"), document.get("data") or document.get("rows")
+        columns = document.values()
+        first_column = next(iter(columns))
+        is_column = isinstance(first_column, dict) and first_column and all(map(str.isdecimal, first_column))
+        if is_column and all(isinstance(column, dict) and column.keys() == first_column.keys() for column in columns):
+            return [{name: column[row] for name, column in document.items()} for row in first_column]
+        header = document.get("columns")
+        rows = document.get("data") or document.get("rows")
+
     if not isinstance(header, list) or not isinstance(rows, list):
         return document
     has_names = all(isinstance(name, str) and not re.search(r"\d{3}|^\d+$", name) for name in header)
     if has_names and all(isinstance(row, list) and len(row) == len(header) for row in rows):
-        return [_object(list(zip(header, row, strict=True))) for row in rows]
+        return [_build_object(list(zip(header, row, strict=True))) for row in rows]
     return document
 
 
-def _json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
-    """Each line of JSON lines, or item of the outermost list. Numbers stay as they are written."""
+def _parse_json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
+    """Yield each line of JSON Lines, or each item of the outermost list. Numbers stay strings, as written."""
     if raw.count(b",") + 2 * (raw.count(b"{") + raw.count(b"[")) > MOST_CELLS:
         raise UnreadableRegister(f"{name} has more than {MOST_CELLS:,} values and brackets", "take a part of it")
     decoder = json.JSONDecoder(
-        object_pairs_hook=_object, parse_int=str, parse_float=str, parse_constant=lambda _: None, strict=False
+        object_pairs_hook=_build_object, parse_int=str, parse_float=str, parse_constant=lambda _: None, strict=False
     )
     try:
-        shown = json.detect_encoding(raw)
-        text, at = raw.decode(encoding if encoding and shown == "utf-8" else shown), 0
-        while start := _NEXT.search(text, at):
-            document, at = decoder.raw_decode(text, start.start())
-            document = _with_named_rows(document)
+        detected_encoding = json.detect_encoding(raw)
+        text = raw.decode(encoding if encoding and detected_encoding == "utf-8" else detected_encoding)
+        offset = 0
+        while start := _DOCUMENT_START.search(text, offset):
+            document, offset = decoder.raw_decode(text, start.start())
+            document = _convert_table_to_objects(document)
             yield from document if isinstance(document, list) else [document]
     except UnicodeError:
         remedy = "save it as UTF-8, or name the encoding, such as 'encoding: windows-1252'"
         raise UnreadableRegister(f"{name} is not {encoding or 'Unicode'} text", remedy) from None
     except json.JSONDecodeError as error:
-        said = f"{name}, line {error.lineno}, column {error.colno}: the JSON is damaged ({error.msg})"
-        raise UnreadableRegister(said, "export it again; a file that was cut off lacks records") from None
+        message = f"{name}, line {error.lineno}, column {error.colno}: the JSON is damaged ({error.msg})"
+        raise UnreadableRegister(message, "export it again; a file that was cut off lacks records") from None
     except RecursionError:
         raise too_deep(name) from None
 
 
 class Tree:
-    """Builds XML elements as JSON has them: an attribute is `@name`, and the element's own text has no name."""
+    """Converts XML parser events to JSON-like values: an attribute becomes `@name`, and text gets the empty key."""
 
     def __init__(self, file: str) -> None:
         self.steps: list[str] = []
-        self._file, self._size = file, 0
-        self._open: list[tuple[list[tuple[str, Any]], list[str]]] = [([], [])]
+        self._file = file
+        self._size = 0
+        self._open_elements: list[tuple[list[tuple[str, Any]], list[str]]] = [([], [])]
+        """For each open element: its attributes and children as name-value pairs, and its pieces of text."""
 
     def start(self, tag: str, attributes: dict[str, str]) -> None:
         """Open an element."""
         self._size += 1 + len(attributes)
         if len(self.steps) >= DEEPEST:
             raise too_deep(self._file)
-        if self._size > _MOST_ELEMENTS:
-            said = f"with {self._file}, the XML has over a million elements and hardly a right among them"
-            raise UnreadableRegister(said, "name only the files of the register")
+        if self._size > _MAX_ELEMENTS:
+            message = f"with {self._file}, the XML has over a million elements and hardly a right among them"
+            raise UnreadableRegister(message, "name only the files of the register")
         self.steps.append(tag.rpartition(":")[2])
-        self._open.append(([(f"@{name.rpartition(':')[2]}", value) for name, value in attributes.items()], []))
+        pairs = [(f"@{name.rpartition(':')[2]}", value) for name, value in attributes.items()]
+        self._open_elements.append((pairs, []))
 
     def text(self, text: str) -> None:
         """Add to the text of the open element."""
-        self._open[-1][1].append(text)
+        self._open_elements[-1][1].append(text)
 
     def end(self, _tag: str = "", *, is_record: bool = False) -> object:
-        """Close an element, and return it. A record is not kept."""
-        name, (pairs, texts) = self.steps.pop(), self._open.pop()
+        """Close an element and return its value. A record is not added to its parent, which keeps the tree small."""
+        name = self.steps.pop()
+        pairs, texts = self._open_elements.pop()
         text = "".join(texts)
-        item = _object([*pairs, ("", text)]) if pairs else text
+        element = _build_object([*pairs, ("", text)]) if pairs else text
         if is_record:
             self._size = 0
         elif name.lower() in INLINE and all(key.startswith("@") for key, _ in pairs):
             self.text(text or " ")
         else:
-            self._open[-1][0].append((name, item))
-        return item
+            self._open_elements[-1][0].append((name, element))
+        return element
 
 
 def outline_of(files: Sequence[File], hints: Hints) -> Place:
-    """The places at the top of the first files."""
+    """Return the tree of the paths that occur at the beginning of the first files."""
     reader = PathReader()
     for name, raw in files[:20]:
         if is_xml(raw):
             tree = Tree(name)
-            with suppress(UnreadableRegister):  # it is cut off; the whole is checked later
-                parse_xml(name, raw[:_TOP_BYTES], tree.start, partial(_end_inner, tree), tree.text)
+            with suppress(UnreadableRegister):  # the sample is truncated; the whole file is checked later
+                parse_xml(name, raw[:_OUTLINE_BYTES], tree.start, partial(_end_unless_root, tree), tree.text)
             while tree.steps[1:]:
                 tree.end()
             reader.read(name, 0, {tree.steps[0]: tree.end()} if tree.steps else {})
             continue
-        for at, document in enumerate(islice(_json_documents(name, raw, hints.encoding), _SAMPLE)):
+        for index, document in enumerate(islice(_parse_json_documents(name, raw, hints.encoding), _OUTLINE_DOCUMENTS)):
             reader.read(name, 0, document)
-            reader.root.is_list |= at > 0
+            reader.root.is_list |= index > 0
     return reader.root
 
 
-def _end_inner(tree: Tree, _tag: str) -> None:
+def _end_unless_root(tree: Tree, _tag: str) -> None:
     if tree.steps[1:]:
         tree.end()
 
 
-def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
-    """The place of the records: the outermost one that is more than the wrapping of a list."""
+def records_in(node: Place, hints: Hints, *, repeats: bool = False) -> Place:
+    """Find the element that holds one record: the outermost one that does more than wrap a list.
 
-    def fields(places: Sequence[Place], depth: int) -> set[str]:
-        named = {f for f, column in hints.columns for one in places if fits(alternatives(column)[0], one.steps[depth:])}
-        usual = {meaning.field for one in places if (meaning := meaning_at(one.steps[depth:]))}
-        return {field.removeprefix("registration_") for field in named | usual}
+    `repeats` says that `node` lies inside a list.
+    """
+    depth = len(node.steps)
+    repeats = repeats or node.is_list
+    containers = [child for child in node.children.values() if child.children]
+    if not containers:
+        return node
 
-    depth, repeats = len(place.steps), repeats or place.is_list
-    holding = [one for one in place.children.values() if one.children]
-    inner = max(holding, key=lambda one: (len(fields(one.below(), depth + 1)), len(one.below())), default=None)
-    if inner is None:
-        return place
-    others = [one for child in place.children.values() if child is not inner for one in child.below() if one.values]
-    own = [one for one in others if not place.children.get(one.steps[depth], place).is_list or repeats]
-    inside, outside = fields(inner.below(), depth + 1), fields(own, depth)
+    def rank_container(container: Place) -> tuple[int, int]:
+        descendants = container.below()
+        return len(_find_fields(descendants, depth + 1, hints)), len(descendants)
+
+    inner = max(containers, key=rank_container)
+    siblings = [child for child in node.children.values() if child is not inner]
+    other_leaves = [leaf for sibling in siblings for leaf in sibling.below() if leaf.values]
+    own_leaves = [leaf for leaf in other_leaves if repeats or not node.children.get(leaf.steps[depth], node).is_list]
+    inner_fields = _find_fields(inner.below(), depth + 1, hints)
+    own_fields = _find_fields(own_leaves, depth, hints)
+
     if repeats:
-        is_wrapping = inner.is_list and "number" in inside and not outside
-        is_mapped = any(f"{inner.steps[-1]}/" in column for _, column in hints.columns)  # from further out
-        holds_rights = inner.is_list and bool(said_by(inner.steps[-1]).kind)
-        is_wrapping |= holds_rights and "number" in inside - outside and not is_mapped
-        has_list = inner.is_list or all(one.is_list for one in inner.children.values())
-        is_wrapping |= has_list and inside >= {"number", "status"} and outside <= {"owner", "country"}  # by owner
+        is_wrapper = _is_group_of_records(inner, inner_fields, own_fields, hints)
     else:
-        is_right = "number" in outside and (len(outside) > 2 or ("number" not in inside and "owner" in outside))
-        is_right |= any(meaning_at(one.steps[depth:]) == ("number", 0) for one in own if one.steps[depth + 1 :] == ())
-        items = (one for items in inner.below() if items.is_list for one in items.below()[1:])
-        is_wrapping = not is_right and any(re.search(r"\d", text) for one in items for text in one.values)
-        is_wrapping |= not outside and inside >= {"number", "owner", "status"}  # a list of one
-    return records_in(inner, hints, repeats=repeats) if is_wrapping or not others else place
+        is_right = _is_single_right(own_leaves, depth, inner_fields, own_fields)
+        is_list_of_one = not own_fields and inner_fields >= {"number", "owner", "status"}
+        is_wrapper = is_list_of_one or (not is_right and _has_digits_in_lists(inner))
+    if is_wrapper or not other_leaves:
+        return records_in(inner, hints, repeats=repeats)
+    return node
+
+
+def _find_fields(nodes: Sequence[Place], depth: int, hints: Hints) -> set[str]:
+    """Find the fields that these nodes would hold, if a record began `depth` steps below the root."""
+    fields = set()
+    for node in nodes:
+        steps = node.steps[depth:]
+        fields.update(field for field, column in hints.columns if fits(alternatives(column)[0], steps))
+        if meaning := meaning_at(steps):
+            fields.add(meaning.field)
+    return {field.removeprefix("registration_") for field in fields}
+
+
+def _is_group_of_records(inner: Place, inner_fields: set[str], own_fields: set[str], hints: Hints) -> bool:
+    """Return whether a repeated element only groups the records in its child `inner`."""
+    if inner.is_list and "number" in inner_fields and not own_fields:
+        return True
+
+    inner_name = inner.steps[-1]
+    is_mapped_from_outside = any(f"{inner_name}/" in column for _, column in hints.columns)
+    is_list_of_rights = inner.is_list and bool(said_by(inner_name).kind)
+    if is_list_of_rights and "number" in inner_fields - own_fields and not is_mapped_from_outside:
+        return True
+
+    has_list = inner.is_list or all(child.is_list for child in inner.children.values())
+    return has_list and inner_fields >= {"number", "status"} and own_fields <= {"owner", "country"}  # grouped by owner
+
+
+def _is_single_right(own_leaves: Sequence[Place], depth: int, inner_fields: set[str], own_fields: set[str]) -> bool:
+    """Return whether an element that is in no list describes a right itself."""
+    if "number" in own_fields:
+        if len(own_fields) > 2:
+            return True
+        if "number" not in inner_fields and "owner" in own_fields:
+            return True
+    direct_leaves = (leaf for leaf in own_leaves if len(leaf.steps) <= depth + 1)
+    return any(meaning_at(leaf.steps[depth:]) == ("number", 0) for leaf in direct_leaves)
+
+
+def _has_digits_in_lists(node: Place) -> bool:
+    lists = (descendant for descendant in node.below() if descendant.is_list)
+    members = (member for list_node in lists for member in list_node.below()[1:])
+    return any(re.search(r"\d", text) for member in members for text in member.values)
 
 
 def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Sheet:
-    """One pass learns the places, and another reads them. Raises UnreadableRegister."""
+    """Read JSON or XML files as one sheet. Raises UnreadableRegister.
+
+    A first pass learns which paths occur, so that their fields can be guessed. A second pass reads the rows.
+    """
     sheet = Sheet(files[0][0] + " and others" * (len(files) > 1), {}, [], [], is_xml=True)
     sheet.records = hints.records or f"./{records_in(outline, hints).path}"
-    survey, beside = PathReader(), PathReader()
+    record_survey = PathReader()
+    outside_survey = PathReader()
 
-    def learn(name: str, _headings: Steps, record: object) -> None:
-        if survey.root.records >= MOST_RECORDS:
+    def survey_record(name: str, _headings: Steps, record: object) -> None:
+        if record_survey.root.records >= MOST_RECORDS:
             raise UnreadableRegister(f"{name} has more than {MOST_RECORDS:,} records", "take a part of it")
-        survey.read(name, 0, record)
+        record_survey.read(name, 0, record)
 
-    def learn_around(name: str, around: _Around) -> None:
-        beside.read(name, 0, _below(around.steps, around.rest))
+    def survey_enclosure(name: str, enclosure: _Enclosure) -> None:
+        outside_survey.read(name, 0, _wrap_in_steps(enclosure.steps, enclosure.rest))
 
     for name, raw in files:
-        _Splitter(name, sheet.records, partial(learn, name), partial(learn_around, name)).split(raw, hints.encoding)
-    lists = [one for one in beside.root.below()[1:] if one.children]
-    if hints.records and not survey.root.records:
-        known = format_short_list(["./", *(one.path for one in lists)])
-        raise UnreadableRegister(f"{sheet.name} has no records at '{truncate(hints.records)}'", f"it has {known}")
-    names = survey.root.children.keys()
-    alike = [one.path for one in lists if len(one.children.keys() & names) > max(1, len(names) // 2)]
-    if alike and not hints.records:
-        said = f"{sheet.name} has records at {sheet.records}, and perhaps at {format_short_list(alike)}"
-        raise UnreadableRegister(said, f"name one, or both: 'records: {sheet.records} | ./{alike[0]}'")
-    sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in alike[:5]]
-    sheet.guessed = guessed_columns(survey.root, hints)
-    coded = [one.path for one in survey.root.below() if holds_codes(one.path, list(one.values))]
-    if "publication" not in dict(hints.columns):
-        sheet.guessed += tuple(("publication", f"./{path}") for path in coded[:1] if not is_ignored(path, hints))
-    fields = dict((*hints.columns, *sheet.guessed))
-    if fields.keys().isdisjoint(("number", "registration_number")):
-        numbers = (one for one in survey.root.children.values() if one.path in coded and min(map(len, one.values)) > 6)
-        sheet.guessed += tuple(("number", f"./{one.path}") for one in numbers if not is_ignored(one.path, hints))[:1]
-    owners = [path for field, one in (*hints.columns, *sheet.guessed) if field == "owner" for path in alternatives(one)]
-    if any(place.repeats and fits(path, place.steps) for place in survey.root.below() for path in owners):
+        splitter = _RecordSplitter(name, sheet.records, partial(survey_record, name), partial(survey_enclosure, name))
+        splitter.split(raw, hints.encoding)
+    _check_records_path(sheet, record_survey.root, outside_survey.root, hints)
+    sheet.guessed = _guess_columns(record_survey.root, hints)
+
+    owner_columns = [column for field, column in (*hints.columns, *sheet.guessed) if field == "owner"]
+    owner_paths = [path for column in owner_columns for path in alternatives(column)]
+    if any(node.repeats and fits(path, node.steps) for node in record_survey.root.below() for path in owner_paths):
         hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
+
     _read_rows(sheet, files, hints)
     _trim_owners([part for row in sheet.rows for part in row.more if "owner" in part])
     return sheet
 
 
+def _check_records_path(sheet: Sheet, record_root: Place, outside_root: Place, hints: Hints) -> None:
+    """Refuse a path of records that matches nothing, or a guessed one that is ambiguous. Note records it misses."""
+    containers = [node for node in outside_root.below()[1:] if node.children]
+    if hints.records and not record_root.records:
+        choices = format_short_list(["./", *(node.path for node in containers)])
+        raise UnreadableRegister(f"{sheet.name} has no records at '{truncate(hints.records)}'", f"it has {choices}")
+
+    names = record_root.children.keys()
+    similar_paths = [node.path for node in containers if len(node.children.keys() & names) > max(1, len(names) // 2)]
+    if similar_paths and not hints.records:
+        message = f"{sheet.name} has records at {sheet.records}, and perhaps at {format_short_list(similar_paths)}"
+        raise UnreadableRegister(message, f"name one, or both: 'records: {sheet.records} | ./{similar_paths[0]}'")
+    sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in similar_paths[:5]]
+
+
+def _guess_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
+    """Guess the (field, path) pairs by name. If none gives a number, a publication number serves as the number."""
+    guesses = guessed_columns(root, hints)
+    code_paths = [node.path for node in root.below() if holds_codes(node.path, list(node.values))]
+    if "publication" not in dict(hints.columns) and code_paths and not is_ignored(code_paths[0], hints):
+        guesses += (("publication", f"./{code_paths[0]}"),)
+
+    fields = dict((*hints.columns, *guesses))
+    if fields.keys().isdisjoint(("number", "registration_number")):
+        for node in root.children.values():
+            if node.path in code_paths and min(map(len, node.values)) > 6 and not is_ignored(node.path, hints):
+                return (*guesses, ("number", f"./{node.path}"))
+    return guesses
+
+
 def _trim_owners(parts: Sequence[Fields]) -> None:
-    """Cut off a last comma, and a country. Only all names together show whether `(CH)` is one."""
+    """Remove a trailing comma or country from each owner. Only all names together show whether `(CH)` is a country."""
     column = PartyColumn("", [part["owner"] for part in parts], NO_SEPARATOR)
-    for part in (part for part in parts if part["owner"].endswith((")", ","))):
-        read = [column.read(name.rstrip(", ")) for name in part["owner"].split(AND)]
-        part["owner"] = AND.join(name for names, _ in read for name in names)
-        if country := read[0][1]:
+    for part in parts:
+        if not part["owner"].endswith((")", ",")):
+            continue
+        names_and_countries = [column.read(name.rstrip(", ")) for name in part["owner"].split(AND)]
+        part["owner"] = AND.join(name for names, _ in names_and_countries for name in names)
+        if country := names_and_countries[0][1]:
             part.setdefault("country", country)
 
 
 def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
-    """A field that stands around several records counts for each of them."""
-    new_reader = partial(PathReader, (*hints.columns, *sheet.guessed), (), hints.owner_separator)
-    reader, outer, between_reader = new_reader(), new_reader(), new_reader()
-    heights: Counter[tuple[str, int]] = Counter()
-    second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
+    """Read the rows into the sheet. A field of an element that encloses several records applies to each of them."""
+    build_reader = partial(PathReader, (*hints.columns, *sheet.guessed), (), hints.owner_separator)
+    record_reader = build_reader()
+    outer_reader = build_reader()
+    between_reader = build_reader()
+    enclosure_counts: Counter[tuple[str, int]] = Counter()  # by file and height
+    fallback_fields = {field for field, rank, path in outer_reader.paths if rank and path.startswith("../")}
 
-    def add(name: str, before: int, headings: Steps, record: object) -> None:
-        sheet.rows.append(reader.read(name, len(sheet.rows) - before + 1, record))
-        sheet.rows[-1].headings = headings
+    def add_record(name: str, rows_before: int, headings: Steps, record: object) -> None:
+        row = record_reader.read(name, len(sheet.rows) - rows_before + 1, record)
+        row.headings = headings
+        sheet.rows.append(row)
 
-    def add_around(name: str, around: _Around) -> None:
-        if not around.records:
+    def add_enclosure(name: str, enclosure: _Enclosure) -> None:
+        if not enclosure.records:
             return
-        heights[name, around.height] += 1
-        common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
-        between = between_reader.read(name, 0, _below(("..",) * around.height, around.between))
-        if len(owners := dict.fromkeys(part["owner"] for part in between.more if "owner" in part)) > 1:
-            why = "owners stand between the records, and it is unclear which records each has"
-            common.fault = InvalidField(
-                "owner", AND.join(owners), why, "put each owner and its records into one element"
-            )
-        for row in sheet.rows[-around.records :] if common.fields or common.more else ():
-            own = {field for part in row.more for field in part} & second_choices
-            row.fields, row.fault = common.fields | row.fields, row.fault or common.fault
-            row.more = (*(part for part in common.more if own.isdisjoint(part)), *row.more)
+        enclosure_counts[name, enclosure.height] += 1
+        steps_up = ("..",) * enclosure.height
+        common = outer_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.rest))
+        between = between_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.between))
+
+        owners = dict.fromkeys(part["owner"] for part in between.more if "owner" in part)
+        if len(owners) > 1:
+            reason = "owners stand between the records, and it is unclear which records each has"
+            remedy = "put each owner and its records into one element"
+            common.fault = InvalidField("owner", AND.join(owners), reason, remedy)
+
+        if not common.fields and not common.more:
+            return
+        for row in sheet.rows[-enclosure.records :]:
+            own_fields = {field for part in row.more for field in part} & fallback_fields
+            row.fields = common.fields | row.fields
+            row.fault = row.fault or common.fault
+            row.more = (*(part for part in common.more if own_fields.isdisjoint(part)), *row.more)
 
     for name, raw in files:
-        _Splitter(name, sheet.records, partial(add, name, len(sheet.rows)), partial(add_around, name)).split(
-            raw, hints.encoding
-        )
-    reader.describe(sheet)
-    # What stands once around all records usually describes the export.
-    groups = {height for (_, height), count in heights.items() if count > 1}
-    beside_used = {one.steps[:-1] for one in outer.root.below() if one.wanted}
-    about_the_rights = [
-        one.path
-        for one in outer.root.below()
-        if one.steps.count("..") in groups
-        or one.steps[:-1] in beside_used
-        or (one.values and (meaning_at(one.steps) or ("",))[0] == "owner")
-        or (not one.repeats and any(state_of(text) or kind_of(text) for text in one.values))
-    ]
-    places = [*sheet.values, *about_the_rights]
-    outer.describe(sheet)
-    sheet.unused = [path for path in places if path in sheet.values and path not in sheet.columns]
+        on_record = partial(add_record, name, len(sheet.rows))
+        _RecordSplitter(name, sheet.records, on_record, partial(add_enclosure, name)).split(raw, hints.encoding)
+    record_reader.describe(sheet)
+
+    group_heights = {height for (_, height), count in enclosure_counts.items() if count > 1}
+    paths = [*sheet.values, *_list_relevant_outer_paths(outer_reader.root, group_heights)]
+    outer_reader.describe(sheet)
+    sheet.unused = [path for path in paths if path in sheet.values and path not in sheet.columns]
 
 
-def _below(steps: Steps, item: object) -> object:
-    return {steps[0]: _below(steps[1:], item)} if steps else item
+def _list_relevant_outer_paths(root: Place, group_heights: set[int]) -> list[str]:
+    """List the paths outside the records that may describe the rights.
+
+    `group_heights` are the levels above the records at which a file has several elements. An element that occurs once
+    around all records usually describes only the export.
+    """
+    parents_of_used = {node.steps[:-1] for node in root.below() if node.wanted}
+
+    def is_relevant(node: Place) -> bool:
+        if node.steps.count("..") in group_heights or node.steps[:-1] in parents_of_used:
+            return True
+        meaning = meaning_at(node.steps) if node.values else None
+        if meaning and meaning.field == "owner":
+            return True
+        return not node.repeats and any(state_of(text) or kind_of(text) for text in node.values)
+
+    return [node.path for node in root.below() if is_relevant(node)]
 
 
-class _Around(NamedTuple):
-    """An element that stands `height` steps above the last so many `records`. `rest` is what else it holds."""
+def _wrap_in_steps(steps: Steps, element: object) -> object:
+    return {steps[0]: _wrap_in_steps(steps[1:], element)} if steps else element
+
+
+class _Enclosure(NamedTuple):
+    """An element that encloses the most recent `records` records, and lies `height` levels above them."""
 
     steps: Steps
     height: int
     records: int
     rest: object
+    """Its content apart from the records."""
     between: object
-    """Those of the rest that come again after a record, as headings do."""
+    """The part of `rest` that occurs again after a record, as headings do."""
 
 
-class _Splitter:
-    """Hands each record with its headings to `take`, and then each element around it to `take_around`."""
+class _RecordSplitter:
+    """Passes each record with its headings to `on_record`, and then each enclosing element to `on_enclosure`."""
 
     def __init__(
-        self, name: str, path: str, take: Callable[[Steps, object], None], take_around: Callable[[_Around], None]
+        self,
+        name: str,
+        records_path: str,
+        on_record: Callable[[Steps, object], None],
+        on_enclosure: Callable[[_Enclosure], None],
     ) -> None:
-        self._name, self._paths, self._take, self._take_around = name, alternatives(path), take, take_around
-        self._known: dict[Steps, bool] = {}
-        self._holding: set[Steps] = set()
-        self._count = self._depth = 0
-        self._between: set[Steps] = set()
+        self._name = name
+        self._record_paths = alternatives(records_path)
+        self._on_record = on_record
+        self._on_enclosure = on_enclosure
+        self._is_record_cache: dict[Steps, bool] = {}
+        self._emitted_paths: set[Steps] = set()
+        self._paths_between_records: set[Steps] = set()
+        self._record_count = 0
+        self._record_depth = 0
 
     def split(self, raw: bytes, encoding: str) -> None:
-        """Raises UnreadableRegister."""
+        """Parse one JSON or XML file and call the two callbacks. Raises UnreadableRegister."""
         if not is_xml(raw):
-            for document in _json_documents(self._name, raw, encoding):
+            for document in _parse_json_documents(self._name, raw, encoding):
                 self._walk((), document)
             return
-        tree, headings, counts = Tree(self._name), XmlHeadings(), list[int]()
+
+        tree = Tree(self._name)
+        headings = XmlHeadings()
+        counts_at_start: list[int] = []  # the record count at the start of each open element
         last_seen: dict[Steps, tuple[int, int]] = {}
-        """By path: the counts of records at the start of the parent, and at the end of the element."""
+        """By path: the record counts at the start of the parent, and at the end of the element."""
 
         def start(tag: str, attributes: dict[str, str]) -> None:
             tree.start(tag, attributes)
             headings.start(tag, attributes)
-            counts.append(self._count)
+            counts_at_start.append(self._record_count)
 
         def end(_tag: str) -> None:
-            steps, before = tuple(tree.steps), counts.pop()
-            holds_records = self._is_record(steps) or self._count > before
-            item = tree.end(is_record=holds_records)
-            headings.end(item if isinstance(item, str) else "")
-            if holds_records or not counts:
-                self._hand_over(steps, item, before, (*headings.current(), steps[-1]))
-            else:
-                parent, count = last_seen.get(steps, (-1, 0))
-                if parent == counts[-1] and count < self._count:
-                    self._between.add(steps)
-                last_seen[steps] = (counts[-1], self._count)
+            steps = tuple(tree.steps)
+            count_before = counts_at_start.pop()
+            holds_records = self._is_record(steps) or self._record_count > count_before
+            element = tree.end(is_record=holds_records)
+            headings.end(element if isinstance(element, str) else "")
+            if holds_records or not counts_at_start:
+                self._emit(steps, element, count_before, (*headings.current(), steps[-1]))
+                return
+
+            count_at_parent_start, count_when_seen = last_seen.get(steps, (-1, 0))
+            if count_at_parent_start == counts_at_start[-1] and count_when_seen < self._record_count:
+                self._paths_between_records.add(steps)
+            last_seen[steps] = (counts_at_start[-1], self._record_count)
 
         for document, lines in documents_in(raw):
             parse_xml(self._name, document, start, end, tree.text, lines_above=lines)
 
     def _is_record(self, steps: Steps) -> bool:
-        if steps not in self._known:
-            is_named = any(fits(path, steps) if path.strip("./") else not steps for path in self._paths)
-            self._known[steps] = is_named and not any(self._is_record(steps[:at]) for at in range(len(steps)))
-        return self._known[steps]
+        """Return whether the path of records matches this element, and none of the elements around it."""
+        if steps not in self._is_record_cache:
+            matches = any(fits(path, steps) if path.strip("./") else not steps for path in self._record_paths)
+            is_outermost_match = matches and not any(self._is_record(steps[:depth]) for depth in range(len(steps)))
+            self._is_record_cache[steps] = is_outermost_match
+        return self._is_record_cache[steps]
 
-    def _walk(self, steps: Steps, item: object) -> None:
+    def _walk(self, steps: Steps, element: object) -> None:
         if len(steps) > DEEPEST:
             raise too_deep(self._name)
-        before, is_record = self._count, self._is_record(steps)
-        if isinstance(item, dict | list) and not is_record:
-            for name, values, _ in children(item):
+
+        count_before = self._record_count
+        is_record = self._is_record(steps)
+        if isinstance(element, dict | list) and not is_record:
+            for name, values, _ in children(element):
                 for value in values:
                     self._walk((*steps, name), value)
-        if is_record or self._count > before or not steps:
-            self._hand_over(steps, item, before, steps)
+        if is_record or self._record_count > count_before or not steps:
+            self._emit(steps, element, count_before, steps)
 
-    def _hand_over(self, steps: Steps, item: object, before: int, headings: Steps) -> None:
-        self._holding.add(steps)
+    def _emit(self, steps: Steps, element: object, count_before: int, headings: Steps) -> None:
+        """Pass a finished record or enclosing element to its callback."""
+        self._emitted_paths.add(steps)
         if self._is_record(steps):
-            self._count, self._depth = self._count + 1, len(steps)
-            self._take(headings, item)
-        elif isinstance(item, dict | list):
+            self._record_count += 1
+            self._record_depth = len(steps)
+            self._on_record(headings, element)
+        elif isinstance(element, dict | list):
             rest = {
                 name: values if is_list else values[0]
-                for name, values, is_list in children(item)
-                if (*steps, name) not in self._holding
+                for name, values, is_list in children(element)
+                if (*steps, name) not in self._emitted_paths
             }
-            between = {name: value for name, value in rest.items() if (*steps, name) in self._between}
-            self._between -= {(*steps, name) for name in between}
-            self._take_around(_Around(steps, self._depth - len(steps), self._count - before, rest, between))
+            between = {name: value for name, value in rest.items() if (*steps, name) in self._paths_between_records}
+            self._paths_between_records -= {(*steps, name) for name in between}
+            height = self._record_depth - len(steps)
+            self._on_enclosure(_Enclosure(steps, height, self._record_count - count_before, rest, between))

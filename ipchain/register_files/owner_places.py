@@ -1,4 +1,8 @@
-"""The unread places that may change who owns a right."""
+"""Find the columns that the import does not read, but that may change who owns a right.
+
+Examples are a second owner, an assignee beside the applicant, and a role that makes a party an agent. Each finding is
+an `ImportIssue` for the user. "Column" includes the path of a value in XML or JSON.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -25,216 +29,330 @@ from ipchain.register_files.records import (
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
 
-_FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{OWNER})|共有|共同")
+_CO_OWNER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{OWNER})|共有|共同")
 _HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
 _PRESENT_OWNER: Final = re.compile(
     r"(?i)(?:current|latest|present|new)?[ _-]?(?:owner|holder|assignee|proprietor)s?\W*(?:current|latest|as of|\d|$)"
 )
-_OF_ONE_RECORD: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
-_OF_A_NOTICE: Final = re.compile("publi|gazette|journal|bulletin|notice|status|update|change|as of|^dat[aeum]+$")
-_NO_SALE: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
-_OF_PARTIES: Final = {
+_IDENTIFYING_FIELDS: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
+_NOTICE_DATE: Final = re.compile("publi|gazette|journal|bulletin|notice|status|update|change|as of|^dat[aeum]+$")
+_NOT_AN_ASSIGNMENT: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
+_PARTY_DETAIL_PATTERNS: Final = {
     "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until",
     "first_name": "^(?:first|given|fore) ?names?$", "owner_rank": r"^(?:recorded|assignment|transfer|execution) date$",
 }  # fmt: skip
 
 
-def doubts_about_owners(places: SourceFields) -> Iterator[ImportIssue]:
-    """Further and later owners, and parties that are none."""
-    yield from _further_owners(places)
-    yield from _owners_elsewhere(places)
-    yield from parties(places, [name for name, field in places.used.items() if field == "owner"])
-    yield from _other_roles(places)
-    yield from _creditors_as_owners(places)
-    yield from _later_notices(places)
+def doubts_about_owners(source: SourceFields) -> Iterator[ImportIssue]:
+    """Yield issues about co-owners and later owners that are not read, and about parties that may not be owners."""
+    yield from _check_unread_owners(source)
+    yield from _check_ownerless_records(source)
+    yield from parties(source, _list_owner_columns(source))
+    yield from _check_omitted_roles(source)
+    yield from _check_creditors_as_owners(source)
+    yield from _check_later_notices(source)
 
 
-def _further_owners(places: SourceFields) -> Iterator[ImportIssue]:
-    owners = [name for name, field in places.used.items() if field == "owner"]
-    stems = {_stem(name) for name in owners}
-    named = {text for name in owners for text in places.values.get(name, ())}
-    others = [name for name, values in places.unused.items() if owners and has_names(name, values)]
-    further = [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]
-    new = [name for name in others if not named.issuperset(places.unused[name])]
-    if further := [name for name in further if name in new or "first" not in words_of(name)]:
-        every = [*([name for field, name in places.hints.columns if field == "owner"] or owners), *further]
-        remedy = f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, every))}]}}'{or_ignore(further)}"
-        said = f"not read, but perhaps a further owner: {places.samples(further)}"
-        # `Partner 2` is named as an owner if the owner stands in `Partner`.
-        stops = any(
-            values_say(places, "owner", name) if _stem(name) in stems else is_evident(places, "owner", name)
-            for name in further
-        )
-        yield ImportIssue(said, remedy, tuple(("owner", name) for name in every if stops), stops=stops)
-    yield from _later_owners(places, owners, [name for name in others if name not in further])
-    for names in (sheet.conflicting_owners for sheet in places.sheets if sheet.conflicting_owners):
-        remedy = f"say 'columns: {{owner: {quote_for_scenario(' | '.join(names))}}}', or write [A, B] if they add up"
-        yield ImportIssue(
-            f"two columns give the owner: {places.samples(names)}", remedy, (("owner", " | ".join(names)),)
-        )
+def _list_owner_columns(source: SourceFields) -> list[str]:
+    """List the columns that are read as the owner."""
+    return [column for column, field in source.used.items() if field == "owner"]
 
 
-def _owners_elsewhere(places: SourceFields) -> Iterator[ImportIssue]:
-    """A record without a holder may still have an applicant."""
-    read = [name for name, field in places.used.items() if field == "owner"]
-    if not read or not (likely := places.likely("owner")):
+def _list_mapped_owner_paths(source: SourceFields) -> list[str]:
+    """List the paths that the user has given for the owner, as written."""
+    return [path for field, path in source.hints.columns if field == "owner"]
+
+
+def _selects_owners_by_condition(source: SourceFields) -> bool:
+    return any("=" in path for path in _list_mapped_owner_paths(source))
+
+
+def _suggest_owner_paths(paths: Sequence[str]) -> str:
+    return f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, paths))}]}}'"
+
+
+def _check_unread_owners(source: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused columns that may name a co-owner or a later owner, and owner columns that conflict."""
+    owner_columns = _list_owner_columns(source)
+    owner_stems = {_strip_ordinal(column) for column in owner_columns}
+    owner_names = {text for column in owner_columns for text in source.values.get(column, ())}
+    party_columns = [column for column, values in source.unused.items() if owner_columns and has_names(column, values)]
+
+    def may_name_co_owner(column: str) -> bool:
+        if not _CO_OWNER.search(words_of(column)) and _strip_ordinal(column) not in owner_stems:
+            return False
+        repeats_first_owner = "first" in words_of(column) and owner_names.issuperset(source.unused[column])
+        return not repeats_first_owner
+
+    def evidently_names_owner(column: str) -> bool:
+        if _strip_ordinal(column) in owner_stems:  # `Partner 2` needs no better name if the owner is in `Partner`
+            return values_say(source, "owner", column)
+        return is_evident(source, "owner", column)
+
+    co_owner_columns = list(filter(may_name_co_owner, party_columns))
+    if co_owner_columns:
+        paths = [*(_list_mapped_owner_paths(source) or owner_columns), *co_owner_columns]
+        remedy = _suggest_owner_paths(paths) + or_ignore(co_owner_columns)
+        message = f"not read, but perhaps a further owner: {source.samples(co_owner_columns)}"
+        stops = any(map(evidently_names_owner, co_owner_columns))
+        guess = tuple(("owner", path) for path in paths) if stops else ()
+        yield ImportIssue(message, remedy, guess, stops=stops)
+
+    other_party_columns = [column for column in party_columns if column not in co_owner_columns]
+    yield from _check_later_owners(source, owner_columns, other_party_columns)
+
+    for sheet in source.sheets:
+        if sheet.conflicting_owners:
+            path = " | ".join(sheet.conflicting_owners)
+            message = f"two columns give the owner: {source.samples(sheet.conflicting_owners)}"
+            remedy = f"say 'columns: {{owner: {quote_for_scenario(path)}}}', or write [A, B] if they add up"
+            yield ImportIssue(message, remedy, (("owner", path),))
+
+
+def _check_ownerless_records(source: SourceFields) -> Iterator[ImportIssue]:
+    """Suggest a fallback column if some records have no owner. A record without a holder may have an applicant."""
+    owner_columns = _list_owner_columns(source)
+    if not owner_columns:
         return
-    rows = (row for sheet in places.sheets if "owner" in sheet.columns.values() for row in sheet.rows)
+    candidates = source.likely("owner")
+    if not candidates:
+        return
+
+    rows = (row for sheet in source.sheets if "owner" in sheet.columns.values() for row in sheet.rows)
     if any(is_blank(owners_of(row)) for row in rows):
-        said = f"some records have no owner; not read: {places.samples(likely, 4)}"
-        path = quote_for_scenario(" | ".join(map(places.exact, (read[0], likely[0]))))
-        yield ImportIssue(said, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
+        message = f"some records have no owner; not read: {source.samples(candidates, 4)}"
+        path = quote_for_scenario(" | ".join(map(source.exact, (owner_columns[0], candidates[0]))))
+        yield ImportIssue(message, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
 
 
-def _later_owners(places: SourceFields, owners: Sequence[str], others: Sequence[str]) -> Iterator[ImportIssue]:
-    """An applicant may have sold the right. `Case owner` is a clerk, so only a clear name stops a table."""
-    later = [name for name in others if _HOLDER.search(words_of(name))]
-    empty = {name.partition("/")[0] for name in later} - places.values.keys()  # they only hold other elements
-    owners = [name for name in owners if name not in empty]
-    known = {letters_of(text) for name in owners for text in places.values.get(name, ())}
-    new = [
-        name
-        for name in later
-        if not known.issuperset(letters_of(ASSIGNED_ON.sub("", one)) for one in places.unused[name])
-    ]
-    are_applicants = all("applicant" in words_of(one) or meaning_of(one) == meaning_of("applicant") for one in owners)
-    is_open = owners and are_applicants and "owner" not in dict(places.hints.columns)
-    plain = [sheet for sheet in places.sheets if not sheet.is_standard]
-    if present := [name for name in later if plain and is_open and not OF_ANOTHER.search(words_of(name))]:
-        clear = [name for name in present if _PRESENT_OWNER.match(name) or field_at(name) == "owner"]
-        dated = (name for name in present if all(map(ASSIGNED_ON.search, places.unused[name][:5])))
-        clear = clear or [name for name in dated if _PRESENT_OWNER.match(name.partition("(")[0])]  # `Owners (US)`
-        holders = clear or present
-        paths = _holders_before_applicants(holders, owners)
-        said = f"the applicants count as owners, and '{truncate(holders[0], 200)}' is not read"
-        suspects = present if places.sheets[0].records else clear
+def _check_later_owners(
+    source: SourceFields, owner_columns: Sequence[str], party_columns: Sequence[str]
+) -> Iterator[ImportIssue]:
+    """Report unused columns that may name a holder, since the applicant may have assigned the right.
+
+    A `Case owner` is a clerk, so only an unambiguous column name stops the import of a table.
+    """
+    holder_columns = [column for column in party_columns if _HOLDER.search(words_of(column))]
+    containers = {column.partition("/")[0] for column in holder_columns} - source.values.keys()
+    owner_columns = [column for column in owner_columns if column not in containers]
+    known_owners = {letters_of(text) for column in owner_columns for text in source.values.get(column, ())}
+
+    def has_new_names(column: str) -> bool:
+        return not known_owners.issuperset(letters_of(ASSIGNED_ON.sub("", text)) for text in source.unused[column])
+
+    columns_with_new_names = list(filter(has_new_names, holder_columns))
+    non_standard_sheets = [sheet for sheet in source.sheets if not sheet.is_standard]
+    reads_applicants = bool(owner_columns) and all(map(_is_applicant_column, owner_columns))
+    candidates = []
+    if non_standard_sheets and reads_applicants and not _list_mapped_owner_paths(source):
+        candidates = [column for column in holder_columns if not OF_ANOTHER.search(words_of(column))]
+
+    if candidates:
+        clear_columns = _find_clear_holder_columns(source, candidates)
+        best_columns = clear_columns or candidates
+        paths = _pair_holders_with_applicants(best_columns, owner_columns)
+        message = f"the applicants count as owners, and '{truncate(best_columns[0], 200)}' is not read"
+        suspects = candidates if source.sheets[0].records else clear_columns
         yield ImportIssue(
-            f"{said}; see {places.samples(later)}",
-            f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, paths))}]}}'{or_ignore(later)}",
-            tuple(("owner", path) for path in paths if clear),
-            stops=any(name in new and is_evident(places, "owner", name) for name in suspects),
+            f"{message}; see {source.samples(holder_columns)}",
+            _suggest_owner_paths(paths) + or_ignore(holder_columns),
+            tuple(("owner", path) for path in paths) if clear_columns else (),
+            stops=any(column in columns_with_new_names and is_evident(source, "owner", column) for column in suspects),
         )
-    elif new and any(sheet.is_xml for sheet in plain):
-        said = f"not read, but perhaps an owner: {places.samples(new)}"
-        yield ImportIssue(said, f"name it in 'columns'{or_ignore(new)}", stops=False)
+    elif columns_with_new_names and any(sheet.is_xml for sheet in non_standard_sheets):
+        message = f"not read, but perhaps an owner: {source.samples(columns_with_new_names)}"
+        yield ImportIssue(message, f"name it in 'columns'{or_ignore(columns_with_new_names)}", stops=False)
 
 
-def _other_roles(places: SourceFields) -> Iterator[ImportIssue]:
-    """`party[role=applicant]` would lose a `co-applicant`."""
-    columns = [column for field, column in places.hints.columns if field == "owner"]
-    named = {normalise_words(one.partition("=")[2]) for column in columns for one in conditions_in(column)}
-    for column, (name, values) in product(columns, places.unused.items()):
-        for step, key, role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", column):
-            roles = values if fits(f"{step}/{key}", tuple(name.split("/"))) else ()
-            roles = [
-                one for one in roles if normalise_words(one) not in named and re.search(OWNER, normalise_words(one))
-            ]
-            if roles := [one for one in roles if not OF_ANOTHER.search(normalise_words(one))]:
-                every = [*columns, *(column.replace(f"={role}]", f"={one}]") for one in roles)]
-                said = f"'{truncate(column, 200)}' leaves out the parties that are {format_short_list(map(quote_for_scenario, roles))}"
-                remedy = f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, every))}]}}'{or_ignore([name])}"
-                stops = any(_FURTHER.search(normalise_words(one)) for one in roles)
-                yield ImportIssue(said, remedy, tuple(("owner", one) for one in every if stops), stops=stops)
+def _is_applicant_column(column: str) -> bool:
+    return "applicant" in words_of(column) or meaning_of(column) == meaning_of("applicant")
 
 
-def _creditors_as_owners(places: SourceFields) -> Iterator[ImportIssue]:
-    """The USPTO records a security interest as an assignment, with the creditor as the assignee."""
-    owners = (name for name, field in places.used.items() if field == "owner")
-    assignees = [name for name in owners if re.search("(?<!current )assignee", words_of(name))]
-    if not assignees or any("=" in path for field, path in places.hints.columns if field == "owner"):
+def _find_clear_holder_columns(source: SourceFields, columns: Sequence[str]) -> list[str]:
+    """Find the columns whose name clearly means the present owner, or nearly so while their values are dated."""
+    if clearly_named := [column for column in columns if _PRESENT_OWNER.match(column) or field_at(column) == "owner"]:
+        return clearly_named
+    dated_columns = (column for column in columns if all(map(ASSIGNED_ON.search, source.unused[column][:5])))
+    return [column for column in dated_columns if _PRESENT_OWNER.match(column.partition("(")[0])]  # `Owners (US)`
+
+
+def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
+    """Report owners' roles that a condition in the user's path omits: `party[role=applicant]` loses `co-applicant`."""
+    paths = _list_mapped_owner_paths(source)
+    conditions = (condition for path in paths for condition in conditions_in(path))
+    selected_roles = {normalise_words(condition.partition("=")[2]) for condition in conditions}
+
+    def is_omitted_owner_role(role: str) -> bool:
+        words = normalise_words(role)
+        return words not in selected_roles and bool(re.search(OWNER, words)) and not OF_ANOTHER.search(words)
+
+    for path, (column, values) in product(paths, source.unused.items()):
+        for step, key, selected_role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", path):
+            if not fits(f"{step}/{key}", tuple(column.split("/"))):
+                continue
+            omitted_roles = list(filter(is_omitted_owner_role, values))
+            if not omitted_roles:
+                continue
+
+            all_paths = [*paths, *(path.replace(f"={selected_role}]", f"={role}]") for role in omitted_roles)]
+            role_list = format_short_list(map(quote_for_scenario, omitted_roles))
+            message = f"'{truncate(path, 200)}' leaves out the parties that are {role_list}"
+            remedy = _suggest_owner_paths(all_paths) + or_ignore([column])
+            stops = any(_CO_OWNER.search(normalise_words(role)) for role in omitted_roles)
+            guess = tuple(("owner", owner_path) for owner_path in all_paths) if stops else ()
+            yield ImportIssue(message, remedy, guess, stops=stops)
+
+
+def _check_creditors_as_owners(source: SourceFields) -> Iterator[ImportIssue]:
+    """Report assignees that may be creditors or licensees.
+
+    The USPTO records a security interest as an assignment, with the creditor as the assignee.
+    """
+    owner_columns = _list_owner_columns(source)
+    assignee_columns = [column for column in owner_columns if re.search("(?<!current )assignee", words_of(column))]
+    if not assignee_columns or _selects_owners_by_condition(source):
         return
-    for name, values in places.unused.items():
-        is_beside = any(one.startswith(name.rpartition("/")[0]) for one in assignees)
-        if is_beside and "conveyance" in words_of(name) and (text := next(filter(_NO_SALE.search, values), "")):
-            said = f"an assignee may be a creditor or licensee, since {truncate(name, 200)} has '{truncate(text)}'"
+
+    for column, values in source.unused.items():
+        parent = column.rpartition("/")[0]
+        is_beside_assignee = any(assignee.startswith(parent) for assignee in assignee_columns)
+        if not is_beside_assignee or "conveyance" not in words_of(column):
+            continue
+        if text := next(filter(_NOT_AN_ASSIGNMENT.search, values), ""):
+            message = f"an assignee may be a creditor or licensee, since {truncate(column, 200)} has '{truncate(text)}'"
             remedy = "leave only the sales in the file, or choose them with [key=value] in the owner's path"
-            yield ImportIssue(said, f"{remedy}, or {say_ignore([name])}")
+            yield ImportIssue(message, f"{remedy}, or {say_ignore([column])}")
 
 
-def parties(places: SourceFields, names: Sequence[str]) -> Iterator[ImportIssue]:
-    """A list of parties may have agents, former owners, and one name in two languages."""
-    if any("=" in path for field, path in places.hints.columns if field == "owner"):
+def parties(source: SourceFields, columns: Sequence[str]) -> Iterator[ImportIssue]:
+    """Yield issues about unread details of the parties in these owner columns.
+
+    A list of parties may include agents, former owners, and the same name in two languages.
+    """
+    if _selects_owners_by_condition(source):
         return
-    plain = (
-        name
-        for sheet in places.sheets
-        if sheet.is_xml and not (sheet.is_standard or sheet.records)
-        for name in sheet.values
-    )
-    owners = [*names, *(name for name in plain if name not in places.unused and field_at(name) == "owner")]
-    for name in dict.fromkeys(one for owner in owners for one in places.selectors(owner) if one in places.unused):
-        if SPELLING.search(words_of(name.rpartition("/")[2])):
-            said = f"not read, but it may be one owner in several spellings: {places.samples([name])}"
-            remedy = f"write {places.conditions(name)} in the owner's path{or_ignore([name])}"
-            have_several = [AND in owners_of(row) for sheet in places.sheets for row in sheet.rows]
-            yield ImportIssue(
-                said, remedy, stops=bool(places.sheets[0].records) or sum(have_several) * 2 > len(have_several)
-            )
-    beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
-    beside |= {one for name in owners if re.search(OWNER, words_of((one := name.rsplit("/", 2)[0]).rpartition("/")[2]))}
-    for name, values in places.unused.items():
-        parent, _, key = name.rpartition("/")
-        named = (field for field, pattern in _OF_PARTIES.items() if re.search(pattern, words_of(key)))
-        field = next(named, "role" if any(OF_ANOTHER.fullmatch(normalise_words(text)) for text in values) else "")
-        if parent not in beside or not field or field in places.fields:
-            continue
-        if all(field_at(text) == "owner" if field == "role" else yes_or_no(text) for text in values) and not values[1:]:
-            continue  # all are present owners
-        if field == "owner_rank" and any(_is_one_date(sheet, name, owners) for sheet in places.sheets):
-            continue
-        if field == "first_name" and any(
-            normalise_words(values[0]) in normalise_words(" ".join(places.values.get(one, ()))) for one in owners
-        ):
-            continue  # the name is whole already
-        said = f"not read, but it may say which parties own the right: {places.samples([name])}"
-        needs_records = field == "owner_rank" and not places.sheets[0].records
-        point = places.ask_for(said, field, [name], " and 'records: PATH'" * needs_records + or_ignore([name]))
-        yield weigh(point, places, field, [name])
+
+    owner_columns = list(columns)
+    for sheet in source.sheets:
+        if sheet.is_xml and not sheet.is_standard and not sheet.records:
+            owner_columns += [path for path in sheet.values if path not in source.unused and field_at(path) == "owner"]
+    yield from _check_spelling_variants(source, owner_columns)
+    yield from _check_party_details(source, owner_columns)
 
 
-def _later_notices(places: SourceFields) -> Iterator[ImportIssue]:
-    """Rows of one number add co-owners, unless they are notices of different days."""
-    if not places.fields.isdisjoint(("published", *_OF_PARTIES)):
+def _check_spelling_variants(source: SourceFields, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
+    """Report an unread key, such as `@lang`, which suggests that a list spells one owner in several ways."""
+    selectors = dict.fromkeys(selector for column in owner_columns for selector in source.selectors(column))
+    for selector in selectors:
+        if selector not in source.unused or not SPELLING.search(words_of(selector.rpartition("/")[2])):
+            continue
+        message = f"not read, but it may be one owner in several spellings: {source.samples([selector])}"
+        remedy = f"write {source.conditions(selector)} in the owner's path{or_ignore([selector])}"
+        has_co_owners = [AND in owners_of(row) for sheet in source.sheets for row in sheet.rows]
+        most_have_co_owners = sum(has_co_owners) * 2 > len(has_co_owners)
+        yield ImportIssue(message, remedy, stops=bool(source.sheets[0].records) or most_have_co_owners)
+
+
+def _check_party_details(source: SourceFields, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
+    """Report an unread role, date, flag or first name beside an owner's name."""
+    party_elements = {*owner_columns, *(column.rpartition("/")[0] for column in owner_columns)} - {""}
+    for column in owner_columns:
+        grandparent = column.rsplit("/", 2)[0]
+        if re.search(OWNER, words_of(grandparent.rpartition("/")[2])):
+            party_elements.add(grandparent)
+
+    for column, values in source.unused.items():
+        parent, _, key = column.rpartition("/")
+        field = _guess_detail_field(key, values)
+        if parent not in party_elements or not field or field in source.fields:
+            continue
+        if _is_redundant_detail(source, field, column, owner_columns):
+            continue
+
+        message = f"not read, but it may say which parties own the right: {source.samples([column])}"
+        needs_records = field == "owner_rank" and not source.sheets[0].records
+        remedy_suffix = (" and 'records: PATH'" if needs_records else "") + or_ignore([column])
+        issue = source.ask_for(message, field, [column], remedy_suffix)
+        yield weigh(issue, source, field, [column])
+
+
+def _guess_detail_field(key: str, values: Sequence[str]) -> str:
+    """Guess which detail of a party an element holds. Return an empty string if it seems to hold none."""
+    for field, pattern in _PARTY_DETAIL_PATTERNS.items():
+        if re.search(pattern, words_of(key)):
+            return field
+    return "role" if any(OF_ANOTHER.fullmatch(normalise_words(text)) for text in values) else ""
+
+
+def _is_redundant_detail(source: SourceFields, field: str, column: str, owner_columns: Sequence[str]) -> bool:
+    """Return whether reading this detail of the parties would leave the owners as they are."""
+    values = source.unused[column]
+    if len(values) == 1:
+        are_all_owners = field_at(values[0]) == "owner" if field == "role" else yes_or_no(values[0])
+        if are_all_owners:
+            return True
+    if field == "owner_rank":
+        return any(_co_owners_share_date(sheet, column, owner_columns) for sheet in source.sheets)
+    if field == "first_name":  # the owners' names may already include it
+        owner_texts = (" ".join(source.values.get(owner_column, ())) for owner_column in owner_columns)
+        return any(normalise_words(values[0]) in normalise_words(text) for text in owner_texts)
+    return False
+
+
+def _check_later_notices(source: SourceFields) -> Iterator[ImportIssue]:
+    """Report an unread date that differs among the rows of one number.
+
+    Such rows are read as co-owners, which is wrong if they are notices of different days.
+    """
+    if not source.fields.isdisjoint(("published", *_PARTY_DETAIL_PATTERNS)):
         return
-    for sheet in places.sheets:
-        dated = [name for name in places.unused_dates() if name in (sheet.unused if sheet.is_xml else sheet.repeating)]
-        if not (sheet.is_table and dated) or {"status", "filed"}.isdisjoint(sheet.columns.values()):
+
+    for sheet in source.sheets:
+        varying_columns = sheet.unused if sheet.is_xml else sheet.repeating
+        date_columns = [column for column in source.unused_dates() if column in varying_columns]
+        if not sheet.is_table or not date_columns or {"status", "filed"}.isdisjoint(sheet.columns.values()):
             continue
-        owners = {(tuple(map(row.fields.get, _OF_ONE_RECORD)), owners_of(row)) for row in sheet.rows}
-        said = f"records with one number differ, and this may show which is the newest: {places.samples(dated)}"
-        adds_owners = len(owners) > len(dict(owners))
-        if adds_owners and (likely := [name for name in dated if _OF_A_NOTICE.search(words_of(name))]):
-            yield weigh(places.ask_for(said, "published", likely, or_ignore(likely)), places, "published", likely)
-        elif adds_owners or not sheet.is_xml:
-            yield ImportIssue(said, "name it as 'published' in 'columns' if it does", stops=False)
+
+        rights_and_owners = {(tuple(map(row.fields.get, _IDENTIFYING_FIELDS)), owners_of(row)) for row in sheet.rows}
+        rows_add_owners = len(rights_and_owners) > len({right for right, _ in rights_and_owners})
+        notice_dates = [column for column in date_columns if _NOTICE_DATE.search(words_of(column))]
+        samples = source.samples(date_columns)
+        message = f"records with one number differ, and this may show which is the newest: {samples}"
+        if rows_add_owners and notice_dates:
+            issue = source.ask_for(message, "published", notice_dates, or_ignore(notice_dates))
+            yield weigh(issue, source, "published", notice_dates)
+        elif rows_add_owners or not sheet.is_xml:
+            yield ImportIssue(message, "name it as 'published' in 'columns' if it does", stops=False)
 
 
-def _is_one_date(sheet: Sheet, date: str, owners: Sequence[str]) -> bool:
-    """True if the co-owners of each right have the same date."""
-    places = sheet.counts.keys() & owners
-    if len(places) != 1 or date not in sheet.counts:
+def _co_owners_share_date(sheet: Sheet, date_column: str, owner_columns: Sequence[str]) -> bool:
+    """Return whether all co-owners of each right have the same date in this column."""
+    filled_columns = sheet.counts.keys() & owner_columns
+    if len(filled_columns) != 1 or date_column not in sheet.counts:
         return False
-    (owner,) = places
-    return owner not in sheet.repeating or (date not in sheet.repeating and sheet.counts[date] == sheet.counts[owner])
+
+    (owner_column,) = filled_columns
+    if owner_column not in sheet.repeating:
+        return True
+    return date_column not in sheet.repeating and sheet.counts[date_column] == sheet.counts[owner_column]
 
 
-def _stem(name: str) -> str:
-    return (
-        re.sub(
-            r"(?<!\d)\d\d?(?!\d)(?:st|nd|rd|th)?|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| ", "", words_of(name)
-        )
-        or name
-    )
+def _strip_ordinal(column: str) -> str:
+    """Remove ordinals and spaces from a column's name, so that `Owner 2`, `Owner B` and `Second owner` are equal."""
+    ordinal_or_space = r"(?<!\d)\d\d?(?!\d)(?:st|nd|rd|th)?|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| "
+    return re.sub(ordinal_or_space, "", words_of(column)) or column
 
 
-def _holders_before_applicants(holders: Sequence[str], applicants: Sequence[str]) -> list[str]:
-    """The places for a mapping: `Holder 1 | Applicant 1`, `Holder 2 | Applicant 2`, and so on."""
-    holders, numbered = _numbered_alike(holders), _numbered_alike(applicants)
-    rest = [name for name in applicants if name not in numbered]
-    pairs = islice(zip(cycle(holders), cycle(numbered)), max(len(holders), len(numbered)))
-    return [" | ".join((*pair, *rest)) for pair in pairs]
+def _pair_holders_with_applicants(holders: Sequence[str], applicants: Sequence[str]) -> list[str]:
+    """Build paths that prefer the holder: `Holder 1 | Applicant 1`, `Holder 2 | Applicant 2`, and so on."""
+    holder_series = _find_numbered_series(holders)
+    applicant_series = _find_numbered_series(applicants)
+    other_applicants = [column for column in applicants if column not in applicant_series]
+    pair_count = max(len(holder_series), len(applicant_series))
+    pairs = islice(zip(cycle(holder_series), cycle(applicant_series)), pair_count)
+    return [" | ".join((*pair, *other_applicants)) for pair in pairs]
 
 
-def _numbered_alike(names: Sequence[str]) -> list[str]:
-    """The first name and those that add up with it, as `Applicant 2` does with `Applicant 1`."""
-    return [name for name in names if _stem(name) == _stem(names[0])]
+def _find_numbered_series(columns: Sequence[str]) -> list[str]:
+    """Return the first column and those that differ from it only by an ordinal: `Applicant 1`, `Applicant 2`."""
+    return [column for column in columns if _strip_ordinal(column) == _strip_ordinal(columns[0])]

@@ -1,4 +1,8 @@
-"""What the texts of a register's owners leave open: where one name ends, and whether it is a name."""
+"""Find ambiguities in the owners' names of a register: where one name ends, and whether a text is a name at all.
+
+`owner_points` raises issues about a whole column. `evident_doubt` and `doubts_in` find the single records whose owners
+are unclear. `owner_places` deals with columns that are not read.
+"""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -25,45 +29,45 @@ from ipchain.register_files.records import AND, MOST_PARTIES, TAKE, Hints, Impor
 from ipchain.register_files.tables import quote_for_scenario
 
 _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e outr[oa]s?|[他외] ?\d*[名명]?)$")
-_NO_NAME: Final = re.compile(
+_PLACEHOLDER_NAME: Final = re.compile(
     r"(?i)(?:unknown|unassigned|individuals?|not (?:available|given))(?: \(.*)?|\W+|.* (?:等|& others)"
 )
 _ANY_SHARE: Final = re.compile(r"\(?\d[\d.,]{0,5} ?%\)?")
 _TAX_NUMBER: Final = re.compile(r"^\d{9,14} +(?=\S)")
-"""The number that names a Canadian company is shorter."""
+"""A tax number before the name. The number in the name of a Canadian numbered company is shorter."""
 _OPEN_BRACKET: Final = re.compile(r" ?\([^()\uff09]{0,200}$")
 ASSIGNED_ON: Final = re.compile(r" \(\d{4}-\d\d-\d\d\)$")
 _OFTEN_IN_NAMES: Final = frozenset((",", "\uff0c", "\u3001", "&", "-", "and", "y", "e", "und", "et"))
 _RARELY_IN_NAMES: Final = frozenset("/+")
-_OF_AN_ORGANISATION: Final = re.compile(
+_ORGANISATION_WORD: Final = re.compile(
     r"(?i)\b(?:of|for|the|and)\b|[&\d]|univ|institu|acad|cent(?:er|r)|colleg|group|grupo|compa|soci|na[ct]ional|tech"
     r"|research|develop|holding|servic|system|industr"
 )
 _CONJUNCTION: Final = re.compile(" (and|&|y|und|et) ", re.IGNORECASE)
 _ODD_SEPARATOR: Final = re.compile(r" - (?:&|and) - | ,(?=\w{3,} \w)")
 """As in `Aurora - & - Drumil` and `Aurora ,Ann Kelvor`."""
-_NEVER_CUT: Final = re.compile(r"[\u4e00-\u9fff()\uff08\uff09]{2,}|[\uac00-\ud7a3]{3}|.*산학협력단")
-"""Chinese and Korean names, which have no comma."""
+_INDIVISIBLE_NAME: Final = re.compile(r"[\u4e00-\u9fff()\uff08\uff09]{2,}|[\uac00-\ud7a3]{3}|.*산학협력단")
+"""Chinese and Korean names, which never contain a comma."""
 _KOREAN_FORM: Final = re.compile("주식회사|산학협력단|(?:재단|사단|학교)법인")
-_SHORT: Final = {
+_ABBREVIATIONS: Final = {
     "incorporated": "inc", "corporation": "corp", "company": "co", "limited": "ltd", "aktiengesellschaft": "ag",
     "university": "univ", "institute": "inst",
 }  # fmt: skip
 _NOT_LATIN: Final = re.compile("[\u0370-\u1dff\u2e80-\uffef]")
 _FIRST_CJK: Final = "\u2e80"
-_SEVERAL: Final = "this may be one owner or several"
-_SPELLINGS: Final = "one owner may stand here in two spellings"
+_MAY_BE_SEVERAL: Final = "this may be one owner or several"
+_MAY_BE_TWO_SPELLINGS: Final = "one owner may stand here in two spellings"
 
 
 class Doubt(NamedTuple):
-    """Why the owners of a record are unclear, and who they may be."""
+    """Why the owners of a record are unclear, and a guess at who they are."""
 
     why: str
     guess: Names = ()
 
 
 def owners_of(row: Row) -> str:
-    """The owners of a row, with `AND` between them."""
+    """Return the owners and applicants of a row, joined by `AND`."""
     return AND.join(
         part["owner"]
         for part in (row.fields, *row.more)
@@ -72,184 +76,250 @@ def owners_of(row: Row) -> str:
 
 
 def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = False) -> Iterator[ImportIssue]:
-    """A point stops the import only if its cells are clear and frequent."""
-    every = [tuple(name for one in cell.split(AND) for name in owners_in(one)) for cell in cells]
-    lists = [one for one in every if one[1:]]
-    names = dict.fromkeys(name for one in every for name in one)
-    with_address = [name for name in names if has_address(name)]
-    has_addresses = len(with_address) * 2 > len(names)
-    if has_addresses and hints.owner_address is None:
-        said = f"the name '{truncate(with_address[0], 100)}' seems to have an address"
+    """Yield issues about a column of owners as a whole: addresses in the names, and a doubtful separator.
+
+    An issue stops the import only if many cells show it clearly. `has_items` means that each owner has its own element.
+    """
+    owner_lists = [tuple(name for text in cell.split(AND) for name in owners_in(text)) for cell in cells]
+    co_owner_lists = [owners for owners in owner_lists if len(owners) > 1]
+    names = dict.fromkeys(name for owners in owner_lists for name in owners)
+
+    names_with_address = [name for name in names if has_address(name)]
+    most_have_address = len(names_with_address) * 2 > len(names)
+    if most_have_address and hints.owner_address is None:
+        message = f"the name '{truncate(names_with_address[0], 100)}' seems to have an address"
         remedy = "say 'owner_address: yes' to leave it out, or else 'owner_address: no'"
-        stops = len(set(map(without_address, with_address))) < len(with_address)
-        yield ImportIssue(said, remedy, stops=stops, likely=Hints(owner_address=True))
-    if hints.owner_address or has_addresses:
+        has_owner_with_two_addresses = len(set(map(without_address, names_with_address))) < len(names_with_address)
+        yield ImportIssue(message, remedy, stops=has_owner_with_two_addresses, likely=Hints(owner_address=True))
+    if hints.owner_address or most_have_address:
         names = dict.fromkeys(map(without_address, names))
-    if not (hints.owner_separator or hints.owners or hints.unclear_owners == TAKE):
-        exceptions = max(1, len(cells) // 200) if len(cells) > 20 else 0
-        yield from _several_as_one(names, rare=max(len(lists), exceptions))
-        yield from _one_as_several(lists, {one[0] for one in every if len(one) == 1}, has_items=has_items)
+
+    if hints.owner_separator or hints.owners or hints.unclear_owners == TAKE:
+        return
+    exceptions = max(1, len(cells) // 200) if len(cells) > 20 else 0
+    yield from _check_unsplit_lists(names, max_tolerated=max(len(co_owner_lists), exceptions))
+    sole_owners = {owners[0] for owners in owner_lists if len(owners) == 1}
+    yield from _check_false_co_owners(co_owner_lists, sole_owners, has_items=has_items)
 
 
-def _several_as_one(names: Collection[str], rare: int) -> Iterator[ImportIssue]:
-    separator, sure, possible = listings_in(names)[0]
-    if found := [*sure, *possible]:
-        said = f"'{truncate(found[0], 100)}' is one owner so far, but may be several"
-        said += f", and so may {len(found) - 1:,} more" if found[1:] else ""
-        remedy = f"say 'owner_separator: {quote_for_scenario(separator)}' if that stands between several (legal forms stay whole)"
-        usual = NO_SEPARATOR if separator in {";", "|"} else '";"'
-        otherwise = "settle each text in 'owners'" if sure else f"'owner_separator: {usual}'"
-        likely = Hints(owner_separator=separator) if len(sure) > rare else None
-        yield ImportIssue(said, f"{remedy}, or else {otherwise}", stops=bool(likely), likely=likely)
+def _check_unsplit_lists(names: Collection[str], max_tolerated: int) -> Iterator[ImportIssue]:
+    """Report texts that are read as one owner but may be several. More than `max_tolerated` clear ones stop."""
+    separator, clear_lists, possible_lists = listings_in(names)[0]
+    suspects = [*clear_lists, *possible_lists]
+    if not suspects:
+        return
+
+    message = f"'{truncate(suspects[0], 100)}' is one owner so far, but may be several"
+    if len(suspects) > 1:
+        message += f", and so may {len(suspects) - 1:,} more"
+    quoted_separator = quote_for_scenario(separator)
+    remedy = f"say 'owner_separator: {quoted_separator}' if that stands between several (legal forms stay whole)"
+    other_separator = NO_SEPARATOR if separator in {";", "|"} else '";"'
+    alternative = "settle each text in 'owners'" if clear_lists else f"'owner_separator: {other_separator}'"
+    likely = Hints(owner_separator=separator) if len(clear_lists) > max_tolerated else None
+    yield ImportIssue(message, f"{remedy}, or else {alternative}", stops=bool(likely), likely=likely)
 
 
-def _one_as_several(lists: Sequence[Names], alone: set[str], *, has_items: bool) -> Iterator[ImportIssue]:
-    # Too few sole owners do not show that `Aurora; Drumil` is one person.
-    persons = _cut_persons(lists, alone) if len(alone) > 5 and not has_items else []
-    for found, doubt, remedy, likely in (
-        (
-            persons,
-            "a surname and given names",
-            f"say 'owner_separator: {NO_SEPARATOR}', '{BARE_SEMICOLON}' or a text",
-            None,
-        ),
-        (
-            list(filter(_repeats_a_name, lists)),
-            "spellings of one name",
-            "name a place that has each owner once, or say 'owner_separator: \";\"' and settle each text in 'owners'",
-            Hints(owner_separator=";"),
-        ),
-    ):
-        if _are_frequent(found, lists):
-            said = f"the co-owners {' and '.join(repr(truncate(name)) for name in found[0][:6])} may be {doubt}"
-            said += f", as in {len(found) - 1:,} more lists"
-            yield ImportIssue(
-                said, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely
-            )
+def _check_false_co_owners(
+    co_owner_lists: Sequence[Names], sole_owners: set[str], *, has_items: bool
+) -> Iterator[ImportIssue]:
+    """Report lists of co-owners that may really be one party, if they are frequent."""
+    # It takes several sole owners to show that `Aurora; Drumil` is one person.
+    if len(sole_owners) > 5 and not has_items:
+        split_persons = _find_split_persons(co_owner_lists, sole_owners)
+        if _are_frequent(split_persons, co_owner_lists):
+            remedy = f"say 'owner_separator: {NO_SEPARATOR}', '{BARE_SEMICOLON}' or a text"
+            yield _build_co_owner_issue(split_persons, "a surname and given names", remedy)
+
+    lists_with_repeats = list(filter(_repeats_a_name, co_owner_lists))
+    if _are_frequent(lists_with_repeats, co_owner_lists):
+        remedy = (
+            "name a place that has each owner once, or say 'owner_separator: \";\"' and settle each text in 'owners'"
+        )
+        yield _build_co_owner_issue(lists_with_repeats, "spellings of one name", remedy, Hints(owner_separator=";"))
+
+
+def _build_co_owner_issue(
+    suspects: Sequence[Names], suspicion: str, remedy: str, likely: Hints | None = None
+) -> ImportIssue:
+    example = " and ".join(repr(truncate(name)) for name in suspects[0][:6])
+    message = f"the co-owners {example} may be {suspicion}, as in {len(suspects) - 1:,} more lists"
+    return ImportIssue(message, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely)
 
 
 def unclear_owners_point(count: int) -> ImportIssue:
-    """The ways to answer for many texts at once."""
+    """Build the note that tells the user how to resolve many unclear texts at once."""
     remedy = f"--write-mapping lists them to correct, and 'unclear_owners: {TAKE}' takes them as they are printed"
     return ImportIssue(f"unclear texts of owners: {count:,}", remedy, stops=False)
 
 
 def evident_doubt(texts: Names, owners: Names) -> Doubt | None:
-    """The doubt that needs no other record: `owners` are what was read from `texts`."""
+    """Find a doubt that one record raises on its own, or return None. `owners` are the names read from `texts`."""
     if any(_AND_OTHERS.search(name[-12:]) for name in owners):
         return Doubt("not all owners are named")
-    days = {text: found[0] for text in texts if (found := ASSIGNED_ON.search(text[-13:]))} if owners[1:] else {}
-    if len(set(days.values())) > 1:
-        last = max(days.values())
-        newest = tuple(text.removesuffix(last) for text, day in days.items() if day == last)
-        return Doubt("those with an earlier date may be former owners", newest)
-    return None
+    if len(owners) < 2:
+        return None
+
+    date_by_text = {}
+    for text in texts:
+        if date_suffix := ASSIGNED_ON.search(text[-13:]):
+            date_by_text[text] = date_suffix[0]
+    if len(set(date_by_text.values())) < 2:
+        return None
+    latest_date = max(date_by_text.values())
+    latest_owners = tuple(text.removesuffix(latest_date) for text, day in date_by_text.items() if day == latest_date)
+    return Doubt("those with an earlier date may be former owners", latest_owners)
 
 
 def doubts_in(
-    every: Collection[Names], hints: Hints, cut: Collection[Names], *, has_items: bool
+    owner_lists: Collection[Names], hints: Hints, split_lists: Collection[Names], *, has_items: bool
 ) -> Iterator[tuple[Names, Doubt]]:
-    """The unclear ones among the owners of all records.
+    """Compare the owners of all records, and yield the unclear ones with their doubt.
 
-    Only a separator stood between the names of a list that was `cut`. A file that `has_items` has a place for each.
+    `split_lists` are those that came from splitting one text at a separator. `has_items` means that the file has an
+    element for each owner.
     """
-    lists, alone = [one for one in every if one[1:]], {one[0] for one in every if not one[1:]}
-    confirmed = {name for _, names in hints.owners for name in names}
-    names = dict.fromkeys(name for one in every for name in one if name not in confirmed)
+    co_owner_lists = [owners for owners in owner_lists if len(owners) > 1]
+    sole_owners = {owners[0] for owners in owner_lists if len(owners) <= 1}
+    confirmed_names = {name for _, names in hints.owners for name in names}
+    known_names = sole_owners | confirmed_names
+
+    names = dict.fromkeys(name for owners in owner_lists for name in owners if name not in confirmed_names)
     if hints.owner_address is False:
         names = dict.fromkeys(filterfalse(has_address, names))
-    several = _several_in(names, hints, has_lists=bool(lists))
-    persons, known = set(_cut_persons(lists, alone)), alone | confirmed
-    spellings, scripts = {one for one in lists if _distinct_parties(one) != one}, set(filter(_has_two_scripts, lists))
-    if _are_frequent(spellings, lists):  # then the other lists have spellings too, which differ more
-        spellings = set(lists)
-    elif not has_items or len(scripts) > max(1, len(lists) // 4):
-        spellings |= scripts
-    for one in every:
-        if any(_NO_NAME.fullmatch(name) and name not in confirmed for name in one):
-            yield one, Doubt("this may be no name")
-        elif any(_is_garbled(name) and name not in confirmed for name in one):
-            yield one, Doubt("a change of encoding may have damaged the name", tuple(map(_decoded_again, one)))
-        elif any(_OPEN_BRACKET.search(name) and name not in confirmed for name in one):
-            yield one, Doubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in one))
-        elif any(name in several for name in one):
-            yield one, Doubt(_SEVERAL, tuple(part for name in one for part in several.get(name, (name,))))
-        elif any(_ANY_SHARE.search(name) and name not in confirmed for name in one):
-            yield one, Doubt("a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in one))
-        elif any(_TAX_NUMBER.match(name) and name not in confirmed for name in one):
-            yield one, Doubt("a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in one))
-        elif hints.owner_address and any(_may_have_an_address(name) for name in one if name not in confirmed):
-            yield one, Doubt("an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in one))
-        elif one in spellings:
-            yield one, Doubt(_SPELLINGS, _distinct_parties(one))
-        elif one in cut and (one in persons or not _are_separate_names(one, hints.owner_separator, known)):
-            yield one, Doubt(_SEVERAL, one)
+    possible_lists = _find_possible_lists(names, hints, has_lists=bool(co_owner_lists))
+    split_persons = set(_find_split_persons(co_owner_lists, sole_owners))
+    lists_with_variants = _find_spelling_variants(co_owner_lists, has_items=has_items)
+
+    def find_doubt(owners: Names) -> Doubt | None:
+        unconfirmed = [name for name in owners if name not in confirmed_names]
+        if any(map(_PLACEHOLDER_NAME.fullmatch, unconfirmed)):
+            return Doubt("this may be no name")
+        if any(map(_is_garbled, unconfirmed)):
+            return Doubt("a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners)))
+        if any(map(_OPEN_BRACKET.search, unconfirmed)):
+            return Doubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
+        if any(name in possible_lists for name in owners):
+            return Doubt(_MAY_BE_SEVERAL, tuple(part for name in owners for part in possible_lists.get(name, (name,))))
+        if any(map(_ANY_SHARE.search, unconfirmed)):
+            return Doubt("a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in owners))
+        if any(map(_TAX_NUMBER.match, unconfirmed)):
+            return Doubt("a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in owners))
+        if hints.owner_address and any(map(_may_have_an_address, unconfirmed)):
+            return Doubt("an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in owners))
+        if owners in lists_with_variants:
+            return Doubt(_MAY_BE_TWO_SPELLINGS, _drop_repeated_parties(owners))
+        if owners not in split_lists:
+            return None
+        if owners in split_persons or not _are_separate_names(owners, hints.owner_separator, known_names):
+            return Doubt(_MAY_BE_SEVERAL, owners)
+        return None
+
+    for owners in owner_lists:
+        if doubt := find_doubt(owners):
+            yield owners, doubt
+
+
+def _find_spelling_variants(co_owner_lists: Sequence[Names], *, has_items: bool) -> set[Names]:
+    """Find the lists that may name one party twice, in two spellings or two scripts."""
+    with_variants = {owners for owners in co_owner_lists if _drop_repeated_parties(owners) != owners}
+    if _are_frequent(with_variants, co_owner_lists):  # then the other lists have variants too, which differ more
+        return set(co_owner_lists)
+
+    with_two_scripts = set(filter(_has_two_scripts, co_owner_lists))
+    if not has_items or len(with_two_scripts) > max(1, len(co_owner_lists) // 4):
+        return with_variants | with_two_scripts
+    return with_variants
 
 
 def _is_garbled(name: str) -> bool:
-    """Control characters show the wrong encoding, and so does a text that is itself UTF-8, such as `MÃ¼ller`."""
+    """Return whether a name was decoded wrongly: it has control characters, or is itself UTF-8, like `MÃ¼ller`."""
     may_be_utf8 = re.search("[Â-ÅÎ-Ñâ-í]", name)  # the usual first bytes; `CAFÉ®` is UTF-8 by chance
-    return bool(re.search("[\x80-\x9f]", name) or (may_be_utf8 and _decoded_again(name) != name))
+    return bool(re.search("[\x80-\x9f]", name) or (may_be_utf8 and _repair_encoding(name) != name))
 
 
-def _decoded_again(name: str) -> str:
+def _repair_encoding(name: str) -> str:
     for encoding in ("windows-1252", "latin-1"):
         with suppress(UnicodeError):
             return name.encode(encoding).decode()
     return name
 
 
-def _several_in(names: Collection[str], hints: Hints, *, has_lists: bool) -> dict[str, list[str]]:
-    """The parts of each name that may be a list. A sign that separates some owners of the file may separate others."""
-    several: dict[str, list[str]] = {}
-    if (separator := hints.owner_separator) == NO_SEPARATOR:
-        return several
-    if not has_lists and _has_only_spaces_between(names):
-        several |= {name: [name] for name in names if _KOREAN_FORM.sub("", name).split()[1:]}
-    if not has_lists or separator.casefold() in _OFTEN_IN_NAMES:
-        several.update(_joined_persons(names))
-    if not hints.owner_address:
-        several.update(_with_another_owner(names))
-    for sign, sure, possible in reversed(listings_in(names)):
-        is_usual = len(sure) > 2 if separator or has_lists else bool(sure or possible[2:])
-        several |= {name: split_at(sign, name) for name in (*sure, *(possible if is_usual else ()))}
-    return {name: parts for name in names if (parts := _ODD_SEPARATOR.split(name))[1:]} | several
+def _find_possible_lists(names: Collection[str], hints: Hints, *, has_lists: bool) -> dict[str, list[str]]:
+    """Map each name that may be a list of owners to its parts.
 
+    A separator that clearly divides some names of the file may divide others too.
+    """
+    separator = hints.owner_separator
+    if separator == NO_SEPARATOR:
+        return {}
 
-def _with_another_owner(names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
-    """The names that begin with another owner of the file."""
-    for name, sign in product(names, (",", "/", ". ")):
-        parts = split_at(sign, name) if sign in name else []
-        if parts[1:] and parts[0] in names and not is_one_word(parts[0]):
-            yield name, parts
-
-
-def _joined_persons(names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
+    parts_by_name: dict[str, list[str]] = {}  # a later rule overrides an earlier one
     for name in names:
-        parts = split_at(word[1], name) if (word := _CONJUNCTION.search(name)) else []
-        if parts[1:] and all(map(_may_be_a_person, parts)):
+        parts = _ODD_SEPARATOR.split(name)
+        if len(parts) > 1:
+            parts_by_name[name] = parts
+    if not has_lists and _are_separated_by_spaces(names):
+        parts_by_name |= {name: [name] for name in names if len(_KOREAN_FORM.sub("", name).split()) > 1}
+    if not has_lists or separator.casefold() in _OFTEN_IN_NAMES:
+        parts_by_name.update(_split_joined_persons(names))
+    if not hints.owner_address:
+        parts_by_name.update(_split_after_known_owner(names))
+
+    for candidate, clear_lists, possible_lists in reversed(listings_in(names)):
+        if separator or has_lists:
+            is_usual_separator = len(clear_lists) > 2
+        else:
+            is_usual_separator = bool(clear_lists) or len(possible_lists) > 2
+        suspects = [*clear_lists, *possible_lists] if is_usual_separator else clear_lists
+        parts_by_name |= {name: split_at(candidate, name) for name in suspects}
+    return parts_by_name
+
+
+def _split_after_known_owner(names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield each name that begins with another owner of the file, with its parts."""
+    for name, separator in product(names, (",", "/", ". ")):
+        parts = split_at(separator, name) if separator in name else []
+        if len(parts) > 1 and parts[0] in names and not is_one_word(parts[0]):
             yield name, parts
 
 
-def _has_only_spaces_between(names: Collection[str]) -> bool:
-    """True if many names are another name of the file, a space and a whole name."""
+def _split_joined_persons(names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield each name that may be several persons joined by a conjunction, with its parts."""
+    for name in names:
+        if conjunction := _CONJUNCTION.search(name):
+            parts = split_at(conjunction[1], name)
+            if len(parts) > 1 and all(map(_may_be_a_person, parts)):
+                yield name, parts
 
-    def is_two(name: str) -> bool:
-        cuts = ((name[:at], name[at + 1 :]) for at, sign in enumerate(name[:200]) if sign == " ")
-        # `Blue River` beside `Blue River Foods Ltd` shows nothing.
-        ends = ((one, other) for one, other in cuts if is_whole(one, () if one.isascii() else names))
-        return any((one in names or other in names) and is_whole(other, names) for one, other in ends)
+
+def _are_separated_by_spaces(names: Collection[str]) -> bool:
+    """Return whether many names consist of two complete names, one of them known, with only a space between them."""
+
+    def is_two_names(name: str) -> bool:
+        for index, character in enumerate(name[:200]):
+            if character != " ":
+                continue
+            head = name[:index]
+            tail = name[index + 1 :]
+            # `Blue River` beside `Blue River Foods Ltd` proves nothing.
+            is_head_complete = is_whole(head, () if head.isascii() else names)
+            if is_head_complete and (head in names or tail in names) and is_whole(tail, names):
+                return True
+        return False
 
     sample = list(islice(names, 1_000))
-    return sum(map(is_two, sample)) > max(2, len(sample) // 10)
+    return sum(map(is_two_names, sample)) > max(2, len(sample) // 10)
 
 
-def _are_separate_names(parts: Names, separator: str, known: Collection[str]) -> bool:
-    """True if no two are likely to be pieces of one name."""
-    if separator.casefold() not in _OFTEN_IN_NAMES:
-        return separator not in _RARELY_IN_NAMES or all(part in known or not is_one_word(part) for part in parts)
-    are_whole = all(is_whole(part, known) or _NEVER_CUT.fullmatch(part) for part in parts)
-    return are_whole or all(map(_may_be_a_person, parts))
+def _are_separate_names(parts: Names, separator: str, known_names: Collection[str]) -> bool:
+    """Return whether the parts are likely to be separate names, and not pieces of a name that has the separator."""
+    if separator.casefold() in _OFTEN_IN_NAMES:
+        are_complete = all(is_whole(part, known_names) or _INDIVISIBLE_NAME.fullmatch(part) for part in parts)
+        return are_complete or all(map(_may_be_a_person, parts))
+    if separator in _RARELY_IN_NAMES:
+        return all(part in known_names or not is_one_word(part) for part in parts)
+    return True
 
 
 def _may_have_an_address(name: str) -> bool:
@@ -260,66 +330,73 @@ def _may_have_an_address(name: str) -> bool:
 
 def _may_be_a_person(name: str) -> bool:
     is_short = 0 < name.count(" ") < 5 and name < _FIRST_CJK
-    return is_short and not (has_legal_form(name) or is_whole(name) or _OF_AN_ORGANISATION.search(name))
+    return is_short and not (has_legal_form(name) or is_whole(name) or _ORGANISATION_WORD.search(name))
 
 
-def _cut_persons(lists: Sequence[Names], alone: set[str]) -> list[Names]:
-    are_long = sum(map(is_one_word, alone)) * 5 < len(alone)
-    return [one for one in lists if are_long and may_be_one_person(one) and alone.isdisjoint(one[:2])]
+def _find_split_persons(co_owner_lists: Sequence[Names], sole_owners: set[str]) -> list[Names]:
+    """Find the lists that may be a surname and given names, in a file where one-word names are rare."""
+    are_one_word_names_rare = sum(map(is_one_word, sole_owners)) * 5 < len(sole_owners)
+    if not are_one_word_names_rare:
+        return []
+    return [owners for owners in co_owner_lists if may_be_one_person(owners) and sole_owners.isdisjoint(owners[:2])]
 
 
-def _words(name: str) -> frozenset[str]:
-    """The JPO adds a name in Latin letters to a Japanese one, and puts substitutes for rare signs between triangles."""
+def _list_significant_words(name: str) -> frozenset[str]:
+    """Return the words by which names are compared, with common long words abbreviated."""
+    # The JPO appends a name in Latin letters to a Japanese one, and puts triangles around substitutes for rare signs.
     if name >= _FIRST_CJK and re.search("[\u3041-\u30ff]", name):
         name = re.sub(r"▲\w{1,4}▼|[ -~\uff01-\uff5e\u3000]{1,200}$", "", name)
-    return frozenset(_SHORT.get(word, word) for word in normalise_words(name).split()) - {
-        "the",
-        "of",
-        "and",
-        "und",
-        "et",
-    }
+    words = frozenset(_ABBREVIATIONS.get(word, word) for word in normalise_words(name).split())
+    return words - {"the", "of", "and", "und", "et"}
 
 
 def _repeats_a_name(names: Names) -> bool:
-    return len(set(map(_words, names))) < len(set(names))
+    return len(set(map(_list_significant_words, names))) < len(set(names))
 
 
-def _distinct_parties(names: Names) -> Names:
-    """The last spelling of each."""
-    words = [_forms_and_words(name) for name in names[:MOST_PARTIES]]
-    repeated = {first for (first, one), (_, other) in combinations(enumerate(words), 2) if _are_alike(one, other)}
-    return tuple(name for at, name in enumerate(names) if at not in repeated)
+def _drop_repeated_parties(names: Names) -> Names:
+    """Keep only the last spelling of each party."""
+    split_names = [_split_off_legal_forms(name) for name in names[:MOST_PARTIES]]
+    pairs = combinations(enumerate(split_names), 2)
+    repeated_indices = {index for (index, earlier), (_, later) in pairs if _are_alike(earlier, later)}
+    return tuple(name for index, name in enumerate(names) if index not in repeated_indices)
 
 
-def _forms_and_words(name: str) -> tuple[frozenset[str], list[str]]:
-    words = _words(name)
-    return (forms := frozenset(filter(has_legal_form, words))), sorted(words - forms)
+def _split_off_legal_forms(name: str) -> tuple[frozenset[str], list[str]]:
+    """Return the legal forms in a name, and its other words in sorted order."""
+    words = _list_significant_words(name)
+    legal_forms = frozenset(filter(has_legal_form, words))
+    return legal_forms, sorted(words - legal_forms)
 
 
-def _are_alike(one: tuple[frozenset[str], list[str]], other: tuple[frozenset[str], list[str]]) -> bool:
-    """True if one name only leaves out the legal form, shortens a company's words, or swaps letters."""
-    (forms, words), (other_forms, other_words) = one, other
-    if len(words) != len(other_words) or (forms and other_forms and forms != other_forms):
+def _are_alike(first: tuple[frozenset[str], list[str]], second: tuple[frozenset[str], list[str]]) -> bool:
+    """Return whether two names differ only by an omitted legal form, abbreviated words or transposed letters."""
+    first_forms, first_words = first
+    second_forms, second_words = second
+    are_companies = bool(first_forms and second_forms)
+    if len(first_words) != len(second_words) or (are_companies and first_forms != second_forms):
         return False
-    may_shorten = bool(forms and other_forms) and len(words) > 1  # `Paul` is not `Paula`
-    return all(
-        a == b
-        or (
-            may_shorten
-            and a.isalpha()
-            and b.isalpha()
-            and (a.startswith(b) or b.startswith(a))
-            and min(len(a), len(b)) > 2
-        )
-        or (len(a) == len(b) > 9 and a.isalpha() and sorted(a) == sorted(b))
-        for a, b in zip(words, other_words, strict=True)
-    )
+
+    may_abbreviate = are_companies and len(first_words) > 1  # `Paul` is not `Paula`
+    word_pairs = zip(first_words, second_words, strict=True)
+    return all(_are_words_alike(*pair, may_abbreviate=may_abbreviate) for pair in word_pairs)
+
+
+def _are_words_alike(first: str, second: str, *, may_abbreviate: bool) -> bool:
+    if first == second:
+        return True
+    if not first.isalpha() or not second.isalpha():
+        return False
+
+    shorter, longer = sorted((first, second), key=len)
+    if may_abbreviate and len(shorter) > 2 and longer.startswith(shorter):
+        return True
+    return len(first) > 9 and sorted(first) == sorted(second)
 
 
 def _has_two_scripts(names: Names) -> bool:
     return len({_NOT_LATIN.search(name) is None for name in names}) > 1
 
 
-def _are_frequent(found: Collection[Names], lists: Collection[Names]) -> bool:
-    return len(found) > max(2, len(lists) // 4)
+def _are_frequent(suspects: Collection[Names], co_owner_lists: Collection[Names]) -> bool:
+    return len(suspects) > max(2, len(co_owner_lists) // 4)

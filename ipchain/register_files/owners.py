@@ -1,4 +1,8 @@
-"""The present owners of each record. Where a text leaves them unclear, the user's `owners` say who they are."""
+"""Determine the present owners of each record in a register.
+
+Where a text leaves them unclear, the user can name them with the `owners` hint. The `unclear_owners` hint decides
+whether a record whose owners remain unclear is refused or imported.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -15,199 +19,283 @@ from ipchain.register_files.records import AND, REFUSE, TAKE, Fields, Hints, Inv
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
 
-_OWNERS: Final = frozenset(
+_OWNER_ROLES: Final = frozenset(
     ("owner", "holder", "proprietor", "registrant", "current owner", "titulaire", "titular", "inhaber", "titolare",
      "правообладатель", "assignee", "patentee", "right holder", "权利人")
 )  # fmt: skip
-_APPLICANTS: Final = frozenset(
+_APPLICANT_ROLES: Final = frozenset(
     ("applicant", "deposant", "solicitante", "anmelder", "richiedente", "заявитель", "申请人")
 )
-_BEFORE_A_ROLE: Final = re.compile("^(?:co|joint|second|additional|registered|present|current|mit|共同) ?")
+_ROLE_PREFIX: Final = re.compile("^(?:co|joint|second|additional|registered|present|current|mit|共同) ?")
 _US_CORRESPONDENT: Final = "70"
-"""The USPTO's other party types, 10 to 69, are the owners in the order of time."""
-_STRUCTURE: Final = re.compile(r"""(?:\[?\{|\[)\s*u?["']""")
+"""The USPTO's party type of a correspondent. The types 10 to 69 are the owners in chronological order."""
+_SERIALISED_DATA: Final = re.compile(r"""(?:\[?\{|\[)\s*u?["']""")
 _COUNTRY: Final = r"\([A-Z]{2}\)"
-_LONGEST_KEY: Final = 1_000
-"""YAML allows no longer one."""
+_MAX_KEY_LENGTH: Final = 1_000
+"""The user must be able to write a text as a key in `owners`, and YAML limits the length of a key."""
 
 
 class OwnerReader:
-    """Reads the owners record by record. Only all of them together show which are `unclear`."""
+    """Reads the owners record by record. After the last one, `unclear` compares them all to find ambiguous ones.
+
+    `notes` is an ordered set, to which the reader adds its assumptions.
+    """
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, today: date, notes: dict[str, None]) -> None:
-        self._hints, self._notes = hints, notes
-        named = {field: name for sheet in sheets for name, field in sheet.columns.items()}
-        texts = [text for sheet in sheets for text in sheet.values.get(named.get("owner", ""), ())]
-        self._has_shares = sum(SHARE.search(text) is not None for text in texts) > max(1, len(texts) // 2)
-        self._has_two_countries = sum(bool(re.search(f"{_COUNTRY} ?{_COUNTRY}$", text)) for text in texts) * 2 > len(
-            texts
-        )
-        self._has_country_column = "country" in named
-        ranks = (
-            part["owner_rank"]
-            for one in sheets
-            for row in one.rows
-            for part in (row.fields, *row.more)
-            if "owner_rank" in part
-        )
-        order = hints.dates or ("owner_rank" in named and order_shown(ranks)) or ""
-        self._dates = DateReader(order, today, is_stated=bool(hints.dates))
-        self._is_nested, self._has_items = sheets[0].is_xml, False
-        # Without these keys, version 0.2 may have read the files right.
-        default = REFUSE if hints.owner_separator or hints.owner_address or hints.owners else ""
-        self._policy = hints.unclear_owners or default
-        if hints.old_reading or all(sheet.is_standard for sheet in sheets):
-            self._policy = TAKE
-        as_cells = {_joined(names_in(one[0], hints.owner_separator).split(AND)): one for one in hints.owners}
-        self._answers = as_cells | {_joined(one[:1]): one for one in hints.owners}
-        self._answers.pop("", None)
-        self._unused = dict(hints.owners)
-        self._settled: set[Names] = {(hints.owner,)}
-        self._every: dict[Names, None] = {}
-        self._elsewhere: dict[Names, None] = {}
-        self._cut: set[Names] = set()
+        self._hints = hints
+        self._notes = notes
+
+        column_by_field = {field: column for sheet in sheets for column, field in sheet.columns.items()}
+        samples = [text for sheet in sheets for text in sheet.values.get(column_by_field.get("owner", ""), ())]
+        share_count = sum(SHARE.search(text) is not None for text in samples)
+        two_country_count = sum(bool(re.search(f"{_COUNTRY} ?{_COUNTRY}$", text)) for text in samples)
+        self._has_shares = share_count > max(1, len(samples) // 2)
+        self._has_two_countries = two_country_count * 2 > len(samples)
+        self._has_country_column = "country" in column_by_field
+        self._is_nested = sheets[0].is_xml
+        self._has_element_per_owner = False
+
+        date_order = hints.dates
+        if not date_order and "owner_rank" in column_by_field:
+            parts = (part for sheet in sheets for row in sheet.rows for part in (row.fields, *row.more))
+            date_order = order_shown(part["owner_rank"] for part in parts if "owner_rank" in part)
+        self._dates = DateReader(date_order, today, is_stated=bool(hints.dates))
+        self._policy = _choose_policy(sheets, hints)
+
+        self._overrides = _index_overrides(hints)
+        self._unused_overrides = dict(hints.owners)
+        self._confirmed_owners: set[Names] = {(hints.owner,)}
+        self._all_owners: dict[Names, None] = {}
+        self._foreign_owners: dict[Names, None] = {}
+        """The owners of other offices' records in the same files."""
+        self._split_owners: set[Names] = set()
+        """The co-owners that came from splitting one text at a separator."""
         self.guesses: dict[str, Names] = {}
         """The likely owners for each unclear text."""
 
-    def read(self, parts: Sequence[Fields], otherwise: Names = ()) -> tuple[Names, str]:
-        """The present owners, and the country of the first. `otherwise` stands in for none. Raises InvalidField."""
-        parties = (part if self._hints.old_reading else _plain(part, self._dates) for part in parts if "owner" in part)
-        found = [(_rank(part), part) for part in parties]
-        best = max((rank for rank, _ in found), default=0)
-        present = [part for rank, part in found if rank == best > 0]
-        if any(0 < rank < best and len(part.get("owner_rank", "")) == len("YYYYMMDD") for rank, part in found):
+    def read(self, parts: Sequence[Fields], fallback_owners: Names = ()) -> tuple[Names, str]:
+        """Return the present owners of a record, and the country of the first. Raises InvalidField.
+
+        `fallback_owners` apply if the record names none.
+        """
+        parties = [part for part in parts if "owner" in part]
+        if not self._hints.old_reading:
+            parties = [_normalise_party(party, self._dates) for party in parties]
+        present_parties = self._select_present_owners(parties)
+        self._has_element_per_owner |= self._is_nested and len(present_parties) > 1
+
+        texts = tuple(text for party in present_parties for text in _list_full_names(party))
+        if any("is_below" in party for party in present_parties) and not self._find_override(texts):
+            doubt = Doubt("a row without a number stands below it, and may name a co-owner", texts)
+            raise self._build_fault(texts, doubt)
+
+        if self._hints.old_reading:
+            owners = _clean_names(texts)
+        else:
+            owners = self._find_override(texts) or self._parse_names(texts)
+        owners = owners or fallback_owners or self._require_default_owner(parties)
+        self._all_owners[owners] = None
+
+        country = next((part["country"] for part in (*present_parties, parts[0]) if "country" in part), "")
+        name_ends_with_country = country and not self._has_country_column
+        if len(owners) > 1 and len(texts) > len(present_parties) and not name_ends_with_country:
+            self._split_owners.add(owners)
+        return self._unwrap_lines(owners), country_in(country.partition(";")[0])
+
+    def _select_present_owners(self, parties: Sequence[Fields]) -> list[Fields]:
+        """Select the parties with the highest rank, and note where that may be wrong."""
+        ranked_parties = [(_rank_party(party), party) for party in parties]
+        best_rank = max((rank for rank, _ in ranked_parties), default=0)
+        present_parties = [party for rank, party in ranked_parties if rank == best_rank > 0]
+
+        former_parties = (party for rank, party in ranked_parties if 0 < rank < best_rank)
+        if any(len(party.get("owner_rank", "")) == len("YYYYMMDD") for party in former_parties):
             self._notes["an owner with an earlier date is left out as a former one, but may be a co-owner"] = None
-        if len({"current" in part for part in present}) > 1 and not self._hints.old_reading:
+        if len({"current" in party for party in present_parties}) > 1 and not self._hints.old_reading:
             self._notes["a party with nothing in 'current' counts as a co-owner, but may be a former one"] = None
-        self._has_items |= self._is_nested and len(present) > 1
-        texts = tuple(
-            name.strip()
-            for part in present
-            for name in f"{part.get('first_name', '').replace(AND, ' ')} {part['owner']}".split(AND)
-        )
-        if any("is_below" in part for part in present) and not self._answer(texts):
-            raise self._fault(texts, Doubt("a row without a number stands below it, and may name a co-owner", texts))
-        owners = _distinct(texts) if self._hints.old_reading else self._answer(texts) or self._names(texts)
-        owners = owners or otherwise
-        if not owners and not self._hints.owner:
-            roles = "; ".join(part["role"] for _, part in found if "role" in part and part["owner"])
-            why = "no party has the role of an owner" if roles else "the record has no owner"
-            raise InvalidField("role" if roles else "owner", roles, why, "write it, or say 'owner: NAME'")
-        owners = owners or (self._hints.owner,)
-        self._every[owners] = None
-        country = next((part["country"] for part in (*present, parts[0]) if "country" in part), "")
-        ends_with_country = country and not self._has_country_column
-        if owners[1:] and len(texts) > len(present) and not ends_with_country:
-            self._cut.add(owners)
-        return self._on_one_line(owners), country_in(country.partition(";")[0])
+        return present_parties
+
+    def _require_default_owner(self, parties: Sequence[Fields]) -> Names:
+        """Return the user's default for a record without an owner. Raises InvalidField if there is none."""
+        if self._hints.owner:
+            return (self._hints.owner,)
+        remedy = "write it, or say 'owner: NAME'"
+        if roles := "; ".join(party["role"] for party in parties if "role" in party and party["owner"]):
+            raise InvalidField("role", roles, "no party has the role of an owner", remedy)
+        raise InvalidField("owner", "", "the record has no owner", remedy)
 
     def add_evidence(self, parts: Sequence[Fields]) -> None:
-        """Count the owners of another office's record as evidence, and ask nothing about them."""
+        """Remember the owners of another office's record. They help to judge other names, but raise no doubts."""
         texts = (name for part in parts for text in part.get("owner", "").split(AND) for name in owners_in(text))
-        if names := _distinct(map(without_address, texts) if self._hints.owner_address else texts):
-            self._elsewhere[tuple({letters_of(name): name for name in names}.values())] = None
+        if names := _clean_names(map(without_address, texts) if self._hints.owner_address else texts):
+            self._foreign_owners[_merge_spellings(names)] = None
 
-    def unclear(self, taken: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
-        """The owners whose records are refused after all."""
-        if self._unused:
-            self._notes[
-                f"'owners' has texts that no record has: {format_short_list(map(quote_for_scenario, self._unused), 5)}"
-            ] = None
+    def unclear(self, rights: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
+        """Return the fault for each list of owners whose records must be refused as unclear.
+
+        Unless the policy is to refuse them, the result is empty and at most a note is added.
+        """
+        if self._unused_overrides:
+            unused_texts = format_short_list(map(quote_for_scenario, self._unused_overrides), 5)
+            self._notes[f"'owners' has texts that no record has: {unused_texts}"] = None
         if self._policy == TAKE:
             return {}
-        doubts = doubts_in(self._every | self._elsewhere, self._hints, self._cut, has_items=self._has_items)
-        unsettled = self._every.keys() - self._settled
-        faults = {self._on_one_line(one): self._fault(one, doubt) for one, doubt in doubts if one in unsettled}
+
+        owner_lists = self._all_owners | self._foreign_owners
+        unconfirmed = self._all_owners.keys() - self._confirmed_owners
+        doubts = doubts_in(owner_lists, self._hints, self._split_owners, has_items=self._has_element_per_owner)
+        faults = {
+            self._unwrap_lines(owners): self._build_fault(owners, doubt)
+            for owners, doubt in doubts
+            if owners in unconfirmed
+        }
         if self._policy == REFUSE:
             if len(self.guesses) > 1:
                 self._notes[str(unclear_owners_point(len(self.guesses)))] = None
             return faults
-        if found := [faults[one.owners] for one in taken if one.owners in faults]:
-            said = f"{len(found):,} taken with unclear owners, first '{truncate(found[0].value, 100)}': {found[0].why}"
-            self._notes[f"{said}; say 'unclear_owners: {REFUSE}' to see each, or '{TAKE}' if they are right"] = None
+
+        if tolerated := [faults[right.owners] for right in rights if right.owners in faults]:
+            first = tolerated[0]
+            message = f"{len(tolerated):,} taken with unclear owners, first '{truncate(first.value, 100)}': {first.why}"
+            self._notes[f"{message}; say 'unclear_owners: {REFUSE}' to see each, or '{TAKE}' if they are right"] = None
         return {}
 
-    def _on_one_line(self, owners: Names) -> Names:
-        """XML and JSON wrap long names."""
+    def _unwrap_lines(self, owners: Names) -> Names:
+        """Put each name on one line, since XML and JSON files wrap long names."""
         is_wrapped = self._is_nested and not self._hints.old_reading and any("\n" in name for name in owners)
-        return _distinct(" ".join(name.split()) for name in owners) if is_wrapped else owners
+        return _clean_names(" ".join(name.split()) for name in owners) if is_wrapped else owners
 
-    def _names(self, texts: Names) -> Names:
-        names = [name for text in texts for name in owners_in(text)]
-        names = [name for name in names if not re.fullmatch(_COUNTRY, name)]  # cut off by a stray separator
-        if names[1:]:
-            names[-1] = names[-1].removeprefix("and ")
-        owners = _distinct(name for one in names for name in self._without_additions(one))
-        if owners[1:]:
-            owners = tuple({letters_of(name): name for name in owners}.values())
-        if answer := self._answer(owners):
-            return answer
-        if owners and _STRUCTURE.match(owners[0]):
+    def _parse_names(self, texts: Names) -> Names:
+        """Extract the distinct owners from a record's texts. Raises InvalidField if they are evidently unclear."""
+        entries = [entry for text in texts for entry in owners_in(text)]
+        entries = [entry for entry in entries if not re.fullmatch(_COUNTRY, entry)]  # split off by a stray separator
+        if len(entries) > 1:
+            entries[-1] = entries[-1].removeprefix("and ")
+        owners = _clean_names(name for entry in entries for name in self._strip_additions(entry))
+        if len(owners) > 1:
+            owners = _merge_spellings(owners)
+
+        if override := self._find_override(owners):
+            return override
+        if owners and _SERIALISED_DATA.match(owners[0]):
             raise InvalidField("owner", owners[0], "this is a program's data, not a name", "export the names, or JSON")
         if self._policy != TAKE and (doubt := evident_doubt(texts, owners)):
-            raise self._fault(texts, doubt)
+            raise self._build_fault(texts, doubt)
         return owners
 
-    def _without_additions(self, text: str) -> Names:
-        if answer := self._answer((text,)):
-            return answer
+    def _strip_additions(self, text: str) -> Names:
+        """Remove the share, the address and a second country from one owner's text, unless the user overrides it."""
+        if override := self._find_override((text,)):
+            return override
+
         if self._has_shares:
             self._notes["the share after an owner's name is left out"] = None
             text = SHARE.sub("", text).strip()
         name = checked_name(text) if self._hints.owner_address else text
         if name is None:
-            raise self._fault((text,), Doubt("names and addresses cannot be told apart"))
-        name = re.sub(rf"(?<=.){_COUNTRY}$", "", name) if self._has_two_countries else name
+            raise self._build_fault((text,), Doubt("names and addresses cannot be told apart"))
+        if self._has_two_countries:
+            name = re.sub(rf"(?<=.){_COUNTRY}$", "", name)
         return (name.rstrip(", ") or name,)
 
-    def _answer(self, texts: Names) -> Names:
-        """What `owners` says of these texts, if anything."""
-        if not self._answers or (found := self._answers.get(_joined(texts))) is None:
+    def _find_override(self, texts: Names) -> Names:
+        """Return the owners that the user's `owners` hint gives for these texts, or none. Mark that entry as used."""
+        override = self._overrides.get(_join_texts(texts)) if self._overrides else None
+        if override is None:
             return ()
-        self._unused.pop(found[0], None)
-        self._settled.add(owners := _distinct(found[1]))
+
+        key, names = override
+        self._unused_overrides.pop(key, None)
+        owners = _clean_names(names)
+        self._confirmed_owners.add(owners)
         return owners
 
-    def _fault(self, texts: Names, doubt: Doubt) -> InvalidField:
-        text = _joined(texts)
-        key = quote_for_scenario(text, _LONGEST_KEY)
-        if len(key) > _LONGEST_KEY:
+    def _build_fault(self, texts: Names, doubt: Doubt) -> InvalidField:
+        """Build the fault for unclear owners, and keep the guess if the text can be a key in `owners`."""
+        text = _join_texts(texts)
+        key = quote_for_scenario(text, _MAX_KEY_LENGTH)
+        if len(key) > _MAX_KEY_LENGTH:
             return InvalidField("owner", text, doubt.why, "write only the names, with ';' between them")
         self.guesses[text] = doubt.guess
         return InvalidField("owner", text, doubt.why, f"say who they are: 'owners: {{{key}: [NAMES]}}'")
 
 
-def _joined(texts: Iterable[str]) -> str:
+def _choose_policy(sheets: Sequence[Sheet], hints: Hints) -> str:
+    """Return `TAKE` or `REFUSE` for records with unclear owners, or an empty string to import them with a note."""
+    if hints.old_reading or all(sheet.is_standard for sheet in sheets):
+        return TAKE
+    if hints.unclear_owners:
+        return hints.unclear_owners
+    # Without these hints, version 0.2 may have read the files correctly.
+    return REFUSE if hints.owner_separator or hints.owner_address or hints.owners else ""
+
+
+def _index_overrides(hints: Hints) -> dict[str, tuple[str, Names]]:
+    """Index the entries of the `owners` hint by their text, both as written and as it would be split in a cell."""
+    overrides = {}
+    for text, names in hints.owners:
+        split_text = names_in(text, hints.owner_separator).split(AND)
+        overrides[_join_texts(split_text)] = (text, names)
+    for text, names in hints.owners:
+        overrides[_join_texts((text,))] = (text, names)
+    overrides.pop("", None)
+    return overrides
+
+
+def _list_full_names(party: Fields) -> list[str]:
+    """List the names in a party's `owner` field, with any `first_name` put before them."""
+    first_name = party.get("first_name", "").replace(AND, " ")
+    return [name.strip() for name in f"{first_name} {party['owner']}".split(AND)]
+
+
+def _merge_spellings(names: Names) -> Names:
+    """Keep the last spelling of names that differ only in case, spaces, full stops and commas."""
+    return tuple({letters_of(name): name for name in names}.values())
+
+
+def _join_texts(texts: Iterable[str]) -> str:
     return " ".join("; ".join(texts).split())
 
 
-def _distinct(names: Iterable[str]) -> Names:
+def _clean_names(names: Iterable[str]) -> Names:
     return tuple(dict.fromkeys(text_in("owner", name) for name in names if not is_blank(name)))
 
 
-def _plain(party: Fields, dates: DateReader) -> Fields:
-    """The party with `owner` for a role such as `Joint owner`, and a date as a number. Raises InvalidField."""
-    if "role" in party and party["role"] not in _OWNERS:
-        role = _BEFORE_A_ROLE.sub("", normalise_words(party["role"]))
-        party = party | {"role": role} if role in _OWNERS or role in _APPLICANTS else party
+def _normalise_party(party: Fields, dates: DateReader) -> Fields:
+    """Reduce a role such as `Joint owner` to `owner`, and a date in `owner_rank` to YYYYMMDD. Raises InvalidField."""
+    if "role" in party and party["role"] not in _OWNER_ROLES:
+        role = _ROLE_PREFIX.sub("", normalise_words(party["role"]))
+        if role in _OWNER_ROLES or role in _APPLICANT_ROLES:
+            party = party | {"role": role}
+
     rank = party.get("owner_rank", "")
-    if re.match(r"\d\d\W\d\d\W9999", rank):  # databases give it to the present owner
+    if re.match(r"\d\d\W\d\d\W9999", rank):  # databases give this date to the present owner
         rank = "9999-12-31"
-    if found := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):
-        return party | {"owner_rank": "".join(found.groups())}
+    if iso_date := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):
+        return party | {"owner_rank": "".join(iso_date.groups())}
     if not re.match(r"\w+\W+\w+\W+\d", rank[:40]):
         return party
     day = dates.read("owner_rank", rank.partition(AND)[0])
     return party | {"owner_rank": f"{day:%Y%m%d}" if day else ""}
 
 
-def _rank(party: Fields) -> int:
-    """Of the parties of a right, those with the highest rank above 0 own it."""
+def _rank_party(party: Fields) -> int:
+    """Rank a party by its `owner_rank`, then by its role. Those with the highest rank own the right; 0 never does."""
     role = party.get("role", "owner")
-    role = role if role in _OWNERS else normalise_words(role)
-    # In a table that says which rows are current, a current applicant is an owner.
-    rank = 2 if role in _OWNERS else (2 if "current" in party else 1) if role in _APPLICANTS else 0
-    written = party.get("owner_rank", "").partition(",")[0].partition(".")[0]
-    if written == _US_CORRESPONDENT:
+    if role not in _OWNER_ROLES:
+        role = normalise_words(role)
+
+    if role in _OWNER_ROLES:
+        role_rank = 2
+    elif role in _APPLICANT_ROLES:
+        # In a table that says which rows are current, a current applicant is an owner.
+        role_rank = 2 if "current" in party else 1
+    else:
         return 0
-    return rank and rank + (10 * int(written) if written.isdecimal() and len(written) < 9 else 0)
+
+    stated_rank = party.get("owner_rank", "").partition(",")[0].partition(".")[0]
+    if stated_rank == _US_CORRESPONDENT:
+        return 0
+    if stated_rank.isdecimal() and len(stated_rank) < 9:
+        return 10 * int(stated_rank) + role_rank
+    return role_rank

@@ -1,7 +1,7 @@
-"""The names in a column of parties. How the column separates them is settled for the whole column.
+"""Split the text of a cell into the names of parties, and separate a name from its country and address.
 
-A separator inside brackets or quotes is part of a name, and so is one before a legal form (`Aurora; Inc.`) or before
-given names (`KELVOR; ANN M.`).
+The separator is decided once for a whole column. A separator inside brackets or quotes is part of a name, and so is one
+before a legal form (`Aurora; Inc.`) or before given names (`KELVOR; ANN M.`).
 """
 
 import re
@@ -17,13 +17,13 @@ from ipchain.register_files.records import AND
 _ENCLOSED: Final = r'\([^()\n]{0,200}\)|\[[^][\n]{0,200}\]|"[^"\n]{0,200}"|«[^«»\n]{0,200}»'
 _COUNTRY: Final = re.compile(r"(?:\[([A-Z]{2})\]|\(([A-Z]{2})\))$")
 _COUNTRY_AND_STATE: Final = re.compile(r"(?:\[([A-Z]{2})\]|\(([A-Z]{2})(?:(?<=BR)/[A-Z]{2})?\))$")
-"""Also `(BR/SP)`, which version 0.2 left in the name."""
+"""Also matches `(BR/SP)`, which version 0.2 left in the name."""
 _COUNTRY_FIRST: Final = re.compile(r"\(([A-Z]{2})\) +(?=\S)")
 _US_ROLES: Final = ("(APPLICANT) ", "(REGISTRANT) ", "(LAST LISTED OWNER) ")
-"""The USPTO's search lists the owners of all times in one cell, each after one of these. The last one owns."""
+"""The USPTO's search lists past and present owners in one cell, each after one of these. The last role owns."""
 _US_FORM_AND_PLACE: Final = re.compile(r" \([A-Z][A-Z ,.-]{3,60}; [A-Z][A-Za-z ,.-]{1,60}\)$")
 _US_FORM_INSIDE: Final = re.compile(r"[a-z].* (?:INDIVIDUAL|CORPORATION|PARTNERSHIP|LIABILITY COMPANY) [A-Z ]{4,30} \d")
-"""The USPTO's older search has no sign between the name, the legal form and the address."""
+"""The USPTO's older search puts no separator between the name, the legal form and the address."""
 _LEGAL_FORMS: Final = (
     r"(?:inc|incorporated|corp|corporation|co|company|ltd|limited|co\W{1,2}ltd|pty\.? ltd|l\.?l\.?[cp]|plc|gmbh|ag|kg"
     r"|s\.?[al]|s\.?a\.?s|s\.?a?\.?r\.?l|s\.?p\.?a|[bn]\.?v|ab|a/?s|oy|k\.?k|jr|sr)\.?"
@@ -39,19 +39,19 @@ _ALL_FORMS: Final = (
     r"|s\.? de r\.? ?l|the|iii?|iv|pbc|[as]\.c|a\.r|et al"
     r"|인크|인코포레이티드|엘엘씨|리미티드|インク|エルエルシー|(?:インコーポレ[イー]|リミ)テ[ィッ]+ド)[.\uff0e]?)"
 )
-"""More than `_LEGAL_FORMS`, which must stay as it is so that the runs of version 0.2 repeat."""
+"""A superset of `_LEGAL_FORMS`, which must not grow, so that runs of version 0.2 stay reproducible."""
 _ADDITION: Final = (
     r"(?:d/b/a|t/a|c/o|(?:also )?trading as|as (?:trustee|agent|represented)|division of|succ?ursale?"
     r"|zweigniederlassung) .*"
 )
-"""What begins no name, after any separator."""
-_CONTINUES: Final = re.compile(
+"""A phrase that never begins a name, whichever separator precedes it."""
+_NAME_CONTINUATION: Final = re.compile(
     rf"(?:& )?(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|an? .*\b(?:corporat\w+|company|partnership|of .*)"
     rf"|(?:co\.|cie\.?|d/?b/?a) .*|{_ADDITION}",
     re.IGNORECASE,
 )
-"""What follows a comma inside a name."""
-_WHOLE_NAME: Final = re.compile(
+"""Text that continues the name before a comma, instead of starting a new one."""
+_COMPLETE_NAME: Final = re.compile(
     rf"(?i:\S,? {_ALL_FORMS})$|[(\[][A-Z]{{2}}(?:/[A-Z]{{2}})?[)\]]$"
     r"|..(?:公司|会社|大学|研究[所院])$|^株式会社.|주식회사.|.주식회사"
 )
@@ -59,7 +59,7 @@ _BARE_COMMA: Final = "comma without space"
 BARE_SEMICOLON: Final = "semicolon without space"
 _SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", "/", "newline", "<br>")
 _RARE_SEPARATORS: Final = ("spaces", "#", "+", "and", "&")
-_BETWEEN: Final = {
+_SEPARATOR_PATTERNS: Final = {
     "newline": r"\n",
     r"\n": r"\n",
     "tab": r"\t",
@@ -70,7 +70,7 @@ _BETWEEN: Final = {
     _BARE_COMMA: ",(?! )",
     BARE_SEMICOLON: ";;|;(?! )",
 }
-"""The separators that need white space, which a scenario strips from a text."""
+"""The patterns of separators with white space. They have names, because a scenario strips white space from a text."""
 _POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
 _STREET: Final = re.compile(r"\n| /(?=[A-Z]?\d|G?PO B)")
 _TOWN_IN_BRACKETS: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
@@ -83,7 +83,10 @@ NO_SEPARATOR: Final = "none"
 
 
 class PartyColumn:
-    """Splits the cells of the column `heading`. Without `is_list` or the user's `separator`, a cell has one name."""
+    """Splits the cells of one column into names, by the conventions that its `heading` and `cells` show.
+
+    A cell holds one name, unless `is_list` is set or the user gave a `separator`.
+    """
 
     def __init__(
         self,
@@ -94,230 +97,296 @@ class PartyColumn:
         is_list: bool = True,
         old_reading: bool = False,
     ) -> None:
-        cells = cells if old_reading else [text for text in cells if not is_blank(text)]
-        self._ending = _LEGAL_FORM if old_reading else re.compile(f"{_LEGAL_FORMS}|{_ADDITION}", re.IGNORECASE)
+        if not old_reading:
+            cells = [text for text in cells if not is_blank(text)]
+        self._name_suffix = _LEGAL_FORM if old_reading else re.compile(f"{_LEGAL_FORMS}|{_ADDITION}", re.IGNORECASE)
         self._country = _COUNTRY if old_reading else _COUNTRY_AND_STATE
-        bare = [re.search(r",[^\s.]{5}", text) is not None for text in cells if separator == "," and "," in text]
-        self._separator = _BARE_COMMA if sum(bare) > max(2, len(bare) // 8) else separator
-        # Who writes `;;` between names does so because a name can hold a semicolon.
-        doubled = [";;" in text for text in cells if ";" in text]
-        between = r"\||;;|;(?! )" if 0 < len(doubled) <= 2 * sum(doubled) else r"[|;\uff1b]"
-        self._between = re.compile(rf"{_ENCLOSED}|({between})") if is_list else None
+        self._separator = _BARE_COMMA if separator == "," and _uses_bare_commas(cells) else separator
+
+        # A file puts `;;` between names because a name can contain a semicolon.
+        is_doubled = [";;" in text for text in cells if ";" in text]
+        separators = r"\||;;|;(?! )" if 0 < len(is_doubled) <= 2 * sum(is_doubled) else r"[|;\uff1b]"
+        self._default_separators = re.compile(rf"{_ENCLOSED}|({separators})") if is_list else None
+
         self._has_countries = sum(self._country.search(text[-7:]) is not None for text in cells) * 2 > len(cells)
         self._has_countries_first = sum(_COUNTRY_FIRST.match(text) is not None for text in cells) * 2 > len(cells)
-        self._has_a_name_a_line = is_list and (self._has_countries or _PLURAL.search(heading) is not None)
+        self._has_name_per_line = is_list and (self._has_countries or _PLURAL.search(heading) is not None)
 
     def read(self, text: str) -> tuple[list[str], str]:
-        """The names, and the country that stands after the first, as in `Aurora AG [CH]`."""
-        text = unescaped(text)
-        lines = [text]
-        if "\n" in text and not self._separator:
-            lines = [line.strip() for line in text.split("\n") if line.strip()]
-            if not (self._has_a_name_a_line or all(_ENDS_A_NAME.search(line[-20:]) for line in lines)):
-                lines = [text]
-        names, countries = [], []
-        for name in _present([name for line in lines for name in self._names(line)]):
-            if self._has_countries_first and (first := _COUNTRY_FIRST.match(name)):
-                names.append(name[first.end() :])
-                countries.append(first[1])
-                continue
-            found = self._country.search(name, max(1, len(name) - 7))
-            tag = found if found and (found[1] or self._has_countries) else None
-            names.append(name[: tag.start()].rstrip() if tag else name)
-            countries.append((tag[1] or tag[2]) if tag else "")
+        """Return the names in a cell, and the country of the first, as in `Aurora AG [CH]`."""
+        lines = self._split_lines(unescaped(text))
+        entries = [entry for line in lines for entry in self._split_line(line)]
+
+        names = []
+        countries = []
+        for entry in _select_current_us_owners(entries):
+            name, country = self._split_off_country(entry)
+            names.append(name)
+            countries.append(country)
         return names, countries[0] if countries else ""
 
-    def _names(self, line: str) -> list[str]:
-        """Beside the user's separator, the usual ones count, unless after a surname."""
+    def _split_lines(self, text: str) -> list[str]:
+        """Split a cell at its line breaks, if they separate names."""
+        if "\n" not in text or self._separator:
+            return [text]
+        lines = [line.strip() for line in text.split("\n") if line.strip()]
+        if self._has_name_per_line or all(_ENDS_A_NAME.search(line[-20:]) for line in lines):
+            return lines
+        return [text]
+
+    def _split_off_country(self, entry: str) -> tuple[str, str]:
+        if self._has_countries_first and (prefix := _COUNTRY_FIRST.match(entry)):
+            return entry[prefix.end() :], prefix[1]
+
+        # A code in square brackets is always a country; one in round brackets only if most cells have a country.
+        suffix = self._country.search(entry, max(1, len(entry) - 7))
+        if suffix and (suffix[1] or self._has_countries):
+            return entry[: suffix.start()].rstrip(), suffix[1] or suffix[2]
+        return entry, ""
+
+    def _split_line(self, line: str) -> list[str]:
+        """Split a line at the user's separator, and then at the default ones, except after a lone surname."""
         if self._separator == NO_SEPARATOR:
             return [line]
         if not self._separator:
-            return self._usual_names(line)
+            return self._split_at_default_separators(line)
         if self._separator == BARE_SEMICOLON:
             return split_at(BARE_SEMICOLON, line)
-        parts = {part: self._usual_names(part) for part in split_at(self._separator, line)}
-        return [name for part, names in parts.items() for name in ([part] if may_be_one_person(names) else names)]
 
-    def _usual_names(self, line: str) -> list[str]:
-        if self._between is None or not any(mark in line for mark in ";|\uff1b") or len(line) > 10_000:
+        names = []
+        for part in dict.fromkeys(split_at(self._separator, line)):
+            pieces = self._split_at_default_separators(part)
+            names += [part] if may_be_one_person(pieces) else pieces
+        return names
+
+    def _split_at_default_separators(self, line: str) -> list[str]:
+        if self._default_separators is None or not any(sign in line for sign in ";|\uff1b") or len(line) > 10_000:
             return [line]
-        marked = self._between.sub(lambda found: AND if found[1] else found[0], line)
+
+        marked_line = self._default_separators.sub(lambda match: AND if match[1] else match[0], line)
         names: list[str] = []
-        for name in filter(None, map(str.strip, marked.split(AND))):
-            is_ending = self._ending.fullmatch(name) or not any(map(str.isalnum, name))
-            if names and is_blank(name):
+        for piece in filter(None, map(str.strip, marked_line.split(AND))):
+            is_suffix = self._name_suffix.fullmatch(piece) or not any(map(str.isalnum, piece))
+            if names and is_blank(piece):
                 continue
-            if names and (is_ending or (" " not in names[-1] and _GIVEN_NAMES.fullmatch(name))):
-                names[-1] += f"; {name}"
+            if names and (is_suffix or (" " not in names[-1] and _GIVEN_NAMES.fullmatch(piece))):
+                names[-1] += f"; {piece}"
             else:
-                names.append(name)
+                names.append(piece)
         return names
 
 
-def _between(separator: str) -> str:
+def _uses_bare_commas(cells: Sequence[str]) -> bool:
+    """Return whether many cells have a comma without a space after it. Only such a comma then separates names."""
+    has_bare_comma = [re.search(r",[^\s.]{5}", text) is not None for text in cells if "," in text]
+    return sum(has_bare_comma) > max(2, len(has_bare_comma) // 8)
+
+
+def _build_separator_pattern(separator: str) -> str:
     is_word = separator.isascii() and separator.isalpha()
-    return _BETWEEN.get(separator) or (f" {separator} " if is_word else re.escape(separator))
+    return _SEPARATOR_PATTERNS.get(separator) or (f" {separator} " if is_word else re.escape(separator))
 
 
 def split_at(separator: str, text: str) -> list[str]:
-    """The names that `separator` stands between. Where each has its country after it, only that ends a name."""
+    """Split a text into names at `separator`. If each name is followed by its country, only that ends a name."""
     if len(text) > 10_000:
         return [text]
-    between = _between(separator)
+
+    pattern = _build_separator_pattern(separator)
     if separator == "," and re.search(r",(?!limited)[^\s.]{5}", text, re.IGNORECASE):
-        between = _between(_BARE_COMMA)  # `KELVOR, ANN,DRUMIL, BO`
+        pattern = _build_separator_pattern(_BARE_COMMA)  # `KELVOR, ANN,DRUMIL, BO`
     if separator == ")," or (separator == "," and _COUNTRY.search(text[-4:]) and re.search(r"[)\]] ?,", text)):
-        between = r"(?<=[)\]]) ?,"
-    marked = re.sub(
-        rf"{_ENCLOSED}|\b\w/\w(?:/\w)?\b|({between})",
-        lambda one: f"{AND}{one[1]}{AND}" if one[1] else one[0],
+        pattern = r"(?<=[)\]]) ?,"
+    marked_text = re.sub(
+        rf"{_ENCLOSED}|\b\w/\w(?:/\w)?\b|({pattern})",
+        lambda match: f"{AND}{match[1]}{AND}" if match[1] else match[0],
         text,
         flags=re.IGNORECASE,
     )
-    first, *rest = marked.split(AND)
+
+    first, *rest = marked_text.split(AND)
     names = [first]
-    for sign, part in zip(rest[::2], rest[1::2], strict=False):
-        if _CONTINUES.fullmatch(part.strip()) or (
-            is_one_word(names[-1].strip()) and _GIVEN_NAMES.fullmatch(part.strip())
-        ):
-            names[-1] += sign + part
+    for delimiter, part in zip(rest[::2], rest[1::2], strict=False):
+        is_given_name = is_one_word(names[-1].strip()) and _GIVEN_NAMES.fullmatch(part.strip())
+        if is_given_name or _NAME_CONTINUATION.fullmatch(part.strip()):
+            names[-1] += delimiter + part
         else:
             names.append(part)
     return [name.strip() for name in names if name.strip()]
 
 
 def names_in(text: str, separator: str = "", *, is_list: bool = True) -> str:
-    """The names in one element of a nested file, as the value of a field."""
+    """Return the names in one element of an XML or JSON file, joined by `AND`."""
     return AND.join(PartyColumn("", (), separator, is_list=is_list).read(text)[0])
 
 
-def owners_in(name: str) -> list[str]:
-    """Without the day of an assignment, and the number of a document in brackets.
+def owners_in(text: str) -> list[str]:
+    """Split the special list formats of owners, and remove a bracketed date of assignment or document number.
 
-    The JPO's search has a narrow comma between owners, and a wide one in names.
+    The JPO's search puts a half-width comma between owners, and a full-width one inside names.
     """
-    if _QUOTED_LIST.fullmatch(name):  # a list as Python or JSON writes it
+    if _QUOTED_LIST.fullmatch(text):  # a list as Python or JSON writes it
         with suppress(SyntaxError, ValueError):
-            items = (literal_eval(re.sub(r"\\(?![\\'\"ntux])", "", one)) for one in re.findall(_QUOTED, name))
-            return [
-                names_in(item.encode("utf-16", "surrogatepass").decode("utf-16").strip(), NO_SEPARATOR)
-                for item in items
-            ]
-    name = re.sub(r" \(\d{4}-\d\d-\d\d\)$|^\([A-Z]{2,3}[\d/-]{6,20}[A-Z]?\d?\)\s*", "", name)
-    is_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", name)
-    return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", name) if is_list else [name]
+            return [names_in(_unquote(literal).strip(), NO_SEPARATOR) for literal in re.findall(_QUOTED, text)]
+
+    text = re.sub(r" \(\d{4}-\d\d-\d\d\)$|^\([A-Z]{2,3}[\d/-]{6,20}[A-Z]?\d?\)\s*", "", text)
+    may_be_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", text)
+    return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", text) if may_be_list else [text]
+
+
+def _unquote(literal: str) -> str:
+    """Evaluate a Python or JSON string literal. Unknown escapes lose their backslash; surrogate pairs are joined."""
+    text: str = literal_eval(re.sub(r"\\(?![\\'\"ntux])", "", literal))
+    return text.encode("utf-16", "surrogatepass").decode("utf-16")
 
 
 def has_address(text: str) -> bool:
-    """True if a postcode or a country seems to follow the name."""
+    """Return whether a postcode or a country seems to follow the name."""
     return _ADDRESS.search(text[:400]) is not None
 
 
 def without_address(text: str) -> str:
-    """The name ends before brackets with a country, with its legal form, before a number, or before a town."""
-    if (name := _before_brackets(text)) is not None:
+    """Return the name without the address after it.
+
+    The name ends before brackets with a country, after its legal form, before a number, or before a town and country.
+    """
+    if (name := _strip_bracketed_address(text)) is not None:
         return name
-    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", _STREET.split(text, 1)[0])) or [text]
-    if parts[1:] and re.fullmatch("[A-Z]{2}", parts[0]):
+
+    before_street = _STREET.split(text, 1)[0]
+    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", before_street)) or [text]
+    if len(parts) > 1 and re.fullmatch("[A-Z]{2}", parts[0]):
         del parts[0]
-    ends = (at for at in range(1, len(parts)) if _WHOLE_NAME.search(parts[at - 1]) or re.search(r"\d", parts[at]))
-    has_country = re.fullmatch("[A-Z]{2}", parts[-1])
-    return ", ".join(parts[: next(ends, max(1, len(parts) - 2) if has_country else None)])
+
+    for index in range(1, len(parts)):
+        if _COMPLETE_NAME.search(parts[index - 1]) or re.search(r"\d", parts[index]):
+            return ", ".join(parts[:index])
+    ends_with_country = re.fullmatch("[A-Z]{2}", parts[-1])
+    if ends_with_country:
+        parts = parts[: max(1, len(parts) - 2)]
+    return ", ".join(parts)
 
 
-def _before_brackets(text: str) -> str | None:
-    """None unless the whole address stands in brackets, as in `VU, Ann (1 Mill Lane, Leeds, GB)`."""
-    found = _ADDRESS_IN_BRACKETS.search(text) if len(text) < 1_000 else None
-    name = text[: found.start()] if found else ""
-    is_name = name and not has_address(name) and not re.search(r", [A-Z]{2}\)|,.*\d|\)\s*/|\n", name)
-    return name if is_name and ("," in text[len(name) :] or not split_at(",", name)[1:]) else None
+def _strip_bracketed_address(text: str) -> str | None:
+    """Return the name if the whole address is in brackets, as in `VU, Ann (1 Mill Lane, Leeds, GB)`, else None."""
+    address = _ADDRESS_IN_BRACKETS.search(text) if len(text) < 1_000 else None
+    if address is None:
+        return None
 
-
-def checked_name(text: str) -> str | None:
-    """The name without its address. None if the text is no name, or the address may hold another."""
-    if re.search(r",[A-Z]{2}(?:,|$)", text):
-        text = re.sub(",(?! )", ", ", text)
-    name = without_address(text)
-    if not name or name == _before_brackets(text):
-        return name
-    rest = text.partition(name)[2]
-    has_company = any(_ENDS_A_NAME.search(part[-20:]) and part[4:] for part in re.split(r"[,\n]| \(", rest))
-    if (
-        _POSTCODE.match(name)
-        or name.count("(") != name.count(")")
-        or has_address(name)
-        or re.search(r"\(.* \d{5} ", name[:400])
-        or has_company
-        or re.match(rf"(?i), {_LEGAL_FORMS}[^,]* /", rest)
-        or re.search(r" /\w\w", name)
-        or _US_FORM_INSIDE.search(text[:400])
-        or _POSTCODE.findall(rest)[1:]
-        or re.search(r", [A-Z]{2}\)?(?:,| /) \w+ \w", text)
-    ):
+    name = text[: address.start()]
+    if not name or has_address(name) or re.search(r", [A-Z]{2}\)|,.*\d|\)\s*/|\n", name):
+        return None
+    has_only_country = "," not in text[len(name) :]
+    if has_only_country and len(split_at(",", name)) > 1:
         return None
     return name
 
 
+def checked_name(text: str) -> str | None:
+    """Return the name without its address, or None if the rest is no name or the address may hide another party."""
+    if re.search(r",[A-Z]{2}(?:,|$)", text):
+        text = re.sub(",(?! )", ", ", text)
+    name = without_address(text)
+    if not name or name == _strip_bracketed_address(text):
+        return name
+
+    address = text.partition(name)[2]
+    if _has_address_remnant(name) or _US_FORM_INSIDE.search(text[:400]) or _may_hide_party(address, text):
+        return None
+    return name
+
+
+def _has_address_remnant(name: str) -> bool:
+    if _POSTCODE.match(name) or has_address(name):
+        return True
+    if name.count("(") != name.count(")"):
+        return True
+    return bool(re.search(r"\(.* \d{5} ", name[:400]) or re.search(r" /\w\w", name))
+
+
+def _may_hide_party(address: str, text: str) -> bool:
+    """Return whether the address, which was cut from `text`, may contain a company or a second party."""
+    if any(_ENDS_A_NAME.search(part[-20:]) and len(part) > 4 for part in re.split(r"[,\n]| \(", address)):
+        return True
+    if re.match(rf"(?i), {_LEGAL_FORMS}[^,]* /", address):
+        return True
+    has_two_postcodes = len(_POSTCODE.findall(address)) > 1
+    continues_after_country = re.search(r", [A-Z]{2}\)?(?:,| /) \w+ \w", text) is not None
+    return has_two_postcodes or continues_after_country
+
+
 class Listing(NamedTuple):
-    """The names that may be lists with one separator. In the `sure` ones, two parts are whole names."""
+    """The names that `separator` may divide into several parties. Each `sure` one has at least two complete names."""
 
     separator: str
     sure: list[str]
     possible: list[str]
 
 
-def takes_first_name(place: str, places: Iterable[str]) -> bool:
-    """Of `Company | Last name`, only the second."""
-    return bool(_SURNAME.search(place)) or not any(map(_SURNAME.search, places))
+def takes_first_name(column: str, owner_columns: Iterable[str]) -> bool:
+    """Return whether a first name belongs before this column's value: to `Last name`, but not to `Company`."""
+    return bool(_SURNAME.search(column)) or not any(map(_SURNAME.search, owner_columns))
 
 
 def has_legal_form(name: str) -> bool:
-    """True if any of its words is one."""
+    """Return whether any word of the name is a legal form, such as `Ltd`."""
     return any(map(_LEGAL_FORM.fullmatch, name.split()))
 
 
 def is_whole(part: str, names: Collection[str] = ()) -> bool:
-    """True if it has a legal form or a country, or is one of the `names`."""
-    return (part in names and not is_one_word(part)) or _WHOLE_NAME.search(part) is not None
+    """Return whether a text is a complete name: it has a legal form or a country, or is one of the known `names`."""
+    return (part in names and not is_one_word(part)) or _COMPLETE_NAME.search(part) is not None
 
 
 def listings_in(names: Collection[str]) -> list[Listing]:
-    """One for each separator, the most likely first."""
-    listings = [Listing(separator, [], []) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
-    for separator, sure, possible in listings:
-        for name in filter(re.compile(_between(separator), re.IGNORECASE).search, names):
-            parts = split_at(separator, name)
-            whole = sum(is_whole(part, names) for part in parts)
-            is_bilingual = separator == "/" and len({part[:5] for part in parts}) == 1
-            is_phrase = separator in {"and", "&"} and re.search(r"(?i)\bco(?:mpany|\.)? (?:and|&) ", name)
-            if whole > 1 and not (is_bilingual or is_phrase):
-                sure.append(name)
-            elif separator in _SEPARATORS and len(parts) - sum(map(is_one_word, parts)) > 1:
-                possible.append(name)
-    # A comma is the most likely to stand inside a name.
-    return sorted(listings, key=lambda one: (-len(one.sure), not one.sure or one.separator == ",", -len(one.possible)))
+    """Collect the evidence for each possible separator in these names, the most likely separator first."""
+    listings = [_collect_evidence(separator, names) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
+
+    def rank(listing: Listing) -> tuple[int, bool, int]:
+        is_weak = not listing.sure or listing.separator == ","  # a comma is the most likely to be part of a name
+        return -len(listing.sure), is_weak, -len(listing.possible)
+
+    return sorted(listings, key=rank)
+
+
+def _collect_evidence(separator: str, names: Collection[str]) -> Listing:
+    listing = Listing(separator, [], [])
+    pattern = re.compile(_build_separator_pattern(separator), re.IGNORECASE)
+    for name in filter(pattern.search, names):
+        parts = split_at(separator, name)
+        complete_count = sum(is_whole(part, names) for part in parts)
+        is_bilingual = separator == "/" and len({part[:5] for part in parts}) == 1
+        is_phrase = separator in {"and", "&"} and re.search(r"(?i)\bco(?:mpany|\.)? (?:and|&) ", name)
+        if complete_count > 1 and not (is_bilingual or is_phrase):
+            listing.sure.append(name)
+        elif separator in _SEPARATORS and sum(not is_one_word(part) for part in parts) > 1:
+            listing.possible.append(name)
+    return listing
 
 
 def may_be_one_person(names: Sequence[str]) -> bool:
-    """True if the first two may be a surname and given names."""
-    given = _TOWN_IN_BRACKETS.sub("", names[1]) if names[1:] else ""
-    return bool(given) and is_one_word(names[0]) and given.count(" ") < 2 and not _WHOLE_NAME.search(given)
+    """Return whether the first two names may be the surname and the given names of one person."""
+    if len(names) < 2 or not is_one_word(names[0]):
+        return False
+    given_names = _TOWN_IN_BRACKETS.sub("", names[1])
+    return bool(given_names) and given_names.count(" ") < 2 and not _COMPLETE_NAME.search(given_names)
 
 
 def letters_of(name: str) -> str:
-    """The same for names that differ only in case, spaces, points and commas."""
+    """Return the same text for names that differ only in case, spaces, full stops and commas."""
     return re.sub(r"[\s.,]", "", normalize("NFKC", name).casefold())
 
 
 def is_one_word(name: str) -> bool:
-    """True for what may be only a surname. Scripts without capitals need no space in a name."""
+    """Return whether a text may be only a surname. In scripts without capitals, a full name needs no space."""
     return " " not in name and (name.isascii() or name.lower() != name.upper())
 
 
-def _present(names: list[str]) -> list[str]:
-    """Without the former owners that the USPTO's search lists, and the legal form and place that it adds."""
-    for role in reversed(_US_ROLES) if names and names[0].startswith(_US_ROLES) else ():
-        if found := [name.removeprefix(role) for name in names if name.startswith(role)]:
-            names = found
-            break
+def _select_current_us_owners(names: list[str]) -> list[str]:
+    """Remove the former owners that the USPTO's search lists, and the legal form and location that it appends."""
+    if names and names[0].startswith(_US_ROLES):
+        for role in reversed(_US_ROLES):
+            if names_in_role := [name.removeprefix(role) for name in names if name.startswith(role)]:
+                names = names_in_role
+                break
     return [_US_FORM_AND_PLACE.sub("", name) if name.endswith(")") else name for name in names]

@@ -1,6 +1,7 @@
-"""The fields of a nested record, by paths such as `parties/party[@role=holder]/name`.
+"""Extract the fields of an XML or JSON record by paths such as `parties/party[@role=holder]/name`.
 
-A record is a tree as JSON has it. A path is matched by its end, unless it begins with `./` or `../`.
+A record is a tree of dicts and lists, as JSON gives it. A path matches any element whose full path ends with it, unless
+it begins with `./` (the record) or `../` (an enclosing element).
 """
 
 import re
@@ -17,136 +18,154 @@ from ipchain.suggestions import format_short_list
 
 Steps = tuple[str, ...]
 Chain = tuple[tuple[Any, int, list[Any]], ...]
-"""The elements from a record down to a value, each with its position from 1 and its list."""
+"""The elements from a record down to a value, each with its position (from 1) and the list that it is in."""
 
 MOST_PLACES: Final = 20_000
 SPELLING: Final = re.compile("lang|format|(?<!de)script|source")
-"""In a key that tells the spellings of one name apart."""
-_MOST_REPEATS: Final = 200
+"""Matches a key that distinguishes the spellings of one name, such as its language."""
+_MAX_REPEATS: Final = 200
 _LAST: Final = "last"
-_OWN_TEXT: Final = ("", "$", "#text")
+_TEXT_KEYS: Final = ("", "$", "#text")
 _STEP: Final = re.compile(r"([^/.\[\]]+)(?:\[\*?\]|\[([^\]=]*)=?([^\]]*)\])?")
 _SELECTOR: Final = re.compile(
     r"(?:type|format|lang|language|script|role|kind|category|source|current|inid)(?:code)?$|^@name$|^key$"
 )
-_DETAILS: Final = {
+_DETAIL_FIELDS: Final = {
     "owner": ("role", "owner_rank", "country", "current", "until", "first_name"),
     "licensee": ("exclusive", "licence_start", "licence_end", "licence_territory", "licence_status"),
     "classes": ("class_system",),
 }
-"""The fields that a record has many times, and those that describe each of them."""
+"""The fields that a record can have many times, each with the fields that describe one occurrence."""
 
 
 def alternatives(column: str) -> list[str]:
-    """Of `name | identifier?`, the first that has a value counts. After `?`, the files may lack all."""
+    """Split `name | identifier?` into paths, of which the first with a value counts. With `?`, all may be absent."""
     return column.removesuffix("?").split(" | ")
 
 
 def conditions_in(path: str) -> list[str]:
-    """What stands in its brackets, such as `@role=holder` or `2`."""
+    """List the conditions in a path's brackets, such as `@role=holder` or `2`."""
     return re.findall(r"\[(?!\*\])([^][]+)\]", path)
 
 
 @lru_cache(maxsize=4096)
-def _steps(path: str) -> tuple[tuple[str, str, str], ...]:
-    """Each name, with the key and the value of its condition."""
+def _parse_path(path: str) -> tuple[tuple[str, str, str], ...]:
+    """Return the normalised name of each step, with the key and the value of its condition."""
     return tuple(
-        (_word(name), _word(key), normalise_words(value)) for name, key, value in _STEP.findall(path.lstrip("$"))
+        (_normalise_step(name), _normalise_step(key), normalise_words(value))
+        for name, key, value in _STEP.findall(path.lstrip("$"))
     )
 
 
 @lru_cache(maxsize=4096)
-def _word(name: str) -> str:
-    return name if name == "*" else "@" * name.startswith("@") + word_of(name)
+def _normalise_step(name: str) -> str:
+    if name == "*":
+        return name
+    prefix = "@" if name.startswith("@") else ""
+    return prefix + word_of(name)
 
 
 def fits(path: str, steps: Steps) -> bool:
-    """True if the path names this place."""
-    wanted = [word for word, _, _ in _steps(path)]
+    """Return whether a path matches the element at these steps. Its conditions are not checked here."""
+    patterns = [name for name, _, _ in _parse_path(path)]
     if path.count("../") != steps.count(".."):
         return False
-    found = [_word(part) for name in steps for part in name.split(".") if part]
-    found = found if path.startswith(("./", "../")) else found[-len(wanted) :]
-    return len(wanted) == len(found) > 0 and all(one in {"*", word} for one, word in zip(wanted, found, strict=True))
+
+    names = [_normalise_step(part) for step in steps for part in step.split(".") if part]
+    if not path.startswith(("./", "../")):
+        names = names[-len(patterns) :]
+    if not patterns or len(patterns) != len(names):
+        return False
+    return all(pattern in {"*", name} for pattern, name in zip(patterns, names, strict=True))
 
 
-def children(item: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[Any], bool]]:
-    """Each name with its values, and whether they are a list.
+def children(element: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[Any], bool]]:
+    """Yield the name of each child, its values, and whether they are a list.
 
-    Objects that are keyed by number have the name `*`. A list in a list is a row, whose cells count from 1.
+    Objects that are keyed by a number form a list named `*`. A list inside a list is a row, whose cells count from 1.
     """
-    if isinstance(item, list):
-        is_row = len(item) <= _MOST_REPEATS and not all(isinstance(one, dict) for one in item)
-        item = {str(at): one for at, one in enumerate(item, 1)} if is_row else {"item": item}
-    keyed = []
-    for name, value in item.items():
+    if isinstance(element, list):
+        is_row = len(element) <= _MAX_REPEATS and not all(isinstance(cell, dict) for cell in element)
+        element = {str(position): cell for position, cell in enumerate(element, 1)} if is_row else {"item": element}
+
+    keyed_objects = []
+    for name, value in element.items():
         if isinstance(value, list):
             yield name, value, True
         elif isinstance(value, dict) and re.search(r"\d{5}|^\d+$", name):
-            keyed.append({"@key": name, **value})
+            keyed_objects.append({"@key": name, **value})
         else:
             yield name, [value], False
-    if keyed:
-        yield "*", keyed, True
+    if keyed_objects:
+        yield "*", keyed_objects, True
 
 
-def _text(value: object) -> str:
+def _format_scalar(value: object) -> str:
+    """Return a JSON value as stripped text, with surrogates and the `AND` separator replaced."""
     if not isinstance(value, str):
         return "" if value is None else str(value).lower()
     return value.strip() if value.isprintable() else re.sub(rf"[\ud800-\udfff{AND}]", "\ufffd", value.strip())
 
 
 class Condition(NamedTuple):
-    """`[key=value]` for the element at a depth. Without a value, the key is a position."""
+    """A path's `[key=value]` for the element at `depth`. Without a value, the key is a position or `last`."""
 
     depth: int
     key: str
     value: str
 
     def holds(self, chain: Chain) -> bool:
-        """True if the element on the way to this value meets it."""
-        item, position, items = chain[self.depth]
-        is_chosen = self.key == str(position) or (self.key == _LAST and position == len(items))
-        return (is_chosen and not self.value) or self.is_met_by(item)
+        """Return whether the element at this condition's depth, on the way to a value, satisfies it."""
+        element, position, siblings = chain[self.depth]
+        is_at_position = self.key == str(position) or (self.key == _LAST and position == len(siblings))
+        return (is_at_position and not self.value) or self.is_met_by(element)
 
-    def is_met_by(self, item: object) -> bool:
-        """True if the item has this key with this value."""
-        pairs = item.items() if isinstance(item, dict) else ()
-        return any(_word(name) == self.key and normalise_words(_text(one)) == self.value for name, one in pairs)
+    def is_met_by(self, element: object) -> bool:
+        """Return whether the element has this key with this value."""
+        if not isinstance(element, dict):
+            return False
+        return any(
+            _normalise_step(name) == self.key and normalise_words(_format_scalar(value)) == self.value
+            for name, value in element.items()
+        )
 
 
-def _conditions(path: str, steps: Steps) -> tuple[Condition, ...]:
-    """Those of a path that fits this place, the innermost first."""
+def _resolve_conditions(path: str, steps: Steps) -> tuple[Condition, ...]:
+    """Return the conditions of a path that matches these steps, each with its depth, the innermost first."""
     depths = [depth for depth, name in enumerate(steps) for part in name.split(".") if part]
-    pairs = zip(reversed(depths), reversed(_steps(path)), strict=False)
+    pairs = zip(reversed(depths), reversed(_parse_path(path)), strict=False)
     return tuple(Condition(depth, key, value) for depth, (_, key, value) in pairs if key)
 
 
 class Place:
-    """All elements at one path, with their first different values."""
+    """A node in the tree of all paths that occur in the records, with statistics on the values found there."""
 
     def __init__(self, steps: Steps) -> None:
-        self.steps, self.path = steps, "/".join(steps)
+        self.steps = steps
+        self.path = "/".join(steps)
         self.children: dict[str, Place] = {}
         self.values: dict[str, None] = {}
+        """The first distinct values, as an ordered set."""
         self.is_list = False
         self.repeats = False
-        """One record has different values here."""
+        """Whether a single record has different values here."""
         self.count = 0
-        """How many values stand here in all."""
-        self.records = self.last_record = 0
+        """The total number of values here."""
+        self.records = 0
+        """The number of records with a value here."""
+        self.last_record = 0
         self.first_text = ""
-        """How many records have a value here, the last of them, and its first value."""
+        """The ordinal of the latest record with a value here, and its first value."""
         self.wanted: list[tuple[str, int, str, tuple[Condition, ...]]] = []
-        """The field, the rank of the alternative, its path, and the conditions in that."""
+        """The mapped paths that match here, as (field, rank among its alternatives, path, conditions)."""
 
     def below(self) -> list["Place"]:
-        """This place and all in it."""
-        return [self, *(one for child in self.children.values() for one in child.below())]
+        """List this node and all its descendants, depth first."""
+        return [self, *(node for child in self.children.values() for node in child.below())]
 
 
 class Hit(NamedTuple):
-    """A value that a path has found. `rank` is that of its alternative."""
+    """A value that a path matched. `rank` is the index of that path among its alternatives."""
 
     rank: int
     text: str
@@ -156,154 +175,220 @@ class Hit(NamedTuple):
 
 
 class PathReader:
-    """Reads records by `columns`, and keeps what else they hold. A bare name does not count inside `parts`."""
+    """Turns records into rows by the (field, path) pairs in `columns`, and collects all paths that occur in `root`.
+
+    A path without a slash does not match the children of the elements in `parts`.
+    """
 
     def __init__(
         self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = (), separator: str = ""
     ) -> None:
-        self.root, self._parts, self._separator = Place(()), parts, separator
-        self.paths = [(field, *one) for field, column in columns for one in enumerate(alternatives(column))]
-        self._found: set[str] = set()
-        self._file, self._places = "", 0
-        self._hits: dict[str, list[Hit]] = {}
+        self.root = Place(())
+        self.paths = [
+            (field, rank, path) for field, column in columns for rank, path in enumerate(alternatives(column))
+        ]
+        self._parts = parts
+        self._owner_separator = separator
+        self._matched_paths: set[str] = set()
+        self._node_count = 0
+        self._file = ""
+        self._hits_by_field: dict[str, list[Hit]] = {}
 
     def read(self, file: str, number: int, record: object) -> Row:
-        """Raises UnreadableRegister past the limits."""
-        self._file, self._hits = file, {}
+        """Read one record into a row. Raises UnreadableRegister if it is too deep or has too many distinct paths."""
+        self._file = file
+        self._hits_by_field = hits_by_field = {}
         self.root.records += 1
         self._walk(self.root, record, ())
-        hits, row = self._hits, Row(file, number, {})
-        for field, found in hits.items():
-            if len(found) > _MOST_REPEATS:
-                row.fault = InvalidField(field, found[0].text, "the list is too long", "shorten it")
-                del found[1:]
-            found[:] = [one for one in found if not (one.rank and any(_replaces(other, one) for other in found))]
-        for field in (field for field in _DETAILS if field in hits):
-            found, details = hits.pop(field), {name: hits.pop(name) for name in _DETAILS[field] if name in hits}
-            row.more += tuple(self._part(field, one, details, is_alone=len(found) == 1) for one in found)
-            if field == "owner" and _lacks_a_name(found):
-                remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
-                row.fault = InvalidField(field, found[0].text, "another party of this list has no name there", remedy)
-        for field, found in hits.items():
-            texts = list(dict.fromkeys(one.text for one in found))
-            row.fields[field] = AND.join(texts) if field in {*LISTS, "publication"} else texts[0]
-            if texts[1:] and field not in {*LISTS, "publication", "published", "words"}:
-                remedy = f"name one place in 'columns'{_choices(found)}, or other 'records'"
-                row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
+
+        row = Row(file, number, {})
+        for field, hits in hits_by_field.items():
+            if len(hits) > _MAX_REPEATS:
+                row.fault = InvalidField(field, hits[0].text, "the list is too long", "shorten it")
+                del hits[1:]
+            hits[:] = [hit for hit in hits if hit.rank == 0 or not any(_supersedes(rival, hit) for rival in hits)]
+
+        for field, detail_fields in _DETAIL_FIELDS.items():
+            if field in hits_by_field:
+                hits = hits_by_field.pop(field)
+                details = {name: hits_by_field.pop(name) for name in detail_fields if name in hits_by_field}
+                self._add_parts(row, field, hits, details)
+        for field, hits in hits_by_field.items():
+            _set_field(row, field, hits)
         return row
 
     def describe(self, sheet: Sheet) -> None:
-        """Give the sheet its places: their values, their fields, and those that each path has met."""
-        sheet.found |= self._found
-        for place in self.root.below()[1:]:
-            if place.values:
-                sheet.values[place.path], sheet.counts[place.path] = list(place.values), place.count
-                if place.records < self.root.records and ".." not in place.steps:
-                    sheet.gaps.add(place.path)
-                if place.repeats:
-                    sheet.repeating.add(place.path)
-                if place.repeats and place.steps[1:] and _selects(place.steps[-1]):
-                    sheet.selectors.append(place.path)
-            for field, _, path, _ in sorted(place.wanted, key=lambda one: one[0] != "number"):
-                if place.values or not place.children:
-                    sheet.columns.setdefault(place.path, field)
-                    sheet.met.setdefault(path, []).extend([place.path] if place.values else [])
+        """Store in the sheet what was found at each path, and which field each path is read as."""
+        sheet.found |= self._matched_paths
+        for node in self.root.below()[1:]:
+            if node.values:
+                sheet.values[node.path] = list(node.values)
+                sheet.counts[node.path] = node.count
+                if node.records < self.root.records and ".." not in node.steps:
+                    sheet.gaps.add(node.path)
+                if node.repeats:
+                    sheet.repeating.add(node.path)
+                if node.repeats and len(node.steps) > 1 and _is_selector(node.steps[-1]):
+                    sheet.selectors.append(node.path)
 
-    def _part(self, field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
-        separator = self._separator if field == "owner" else ""
+            if node.children and not node.values:
+                continue
+            number_first = sorted(node.wanted, key=lambda mapping: mapping[0] != "number")
+            for field, _, path, _ in number_first:
+                sheet.columns.setdefault(node.path, field)
+                sheet.met.setdefault(path, []).extend([node.path] if node.values else [])
+
+    def _add_parts(self, row: Row, field: str, hits: Sequence[Hit], details: dict[str, list[Hit]]) -> None:
+        """Add a part to `row.more` for each owner, licensee or class."""
+        row.more += tuple(self._build_part(field, hit, details, is_alone=len(hits) == 1) for hit in hits)
+        if field == "owner" and _lacks_a_name(hits):
+            remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
+            row.fault = InvalidField(field, hits[0].text, "another party of this list has no name there", remedy)
+
+    def _build_part(self, field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
+        """Combine one owner, licensee or class with the details from the same list item."""
+        separator = self._owner_separator if field == "owner" else ""
         part = {field: hit.text if field == "classes" else names_in(hit.text, separator, is_list=is_alone)}
-        for name, found in details.items():
-            if texts := [one.text for one in found if _meet(hit, one)]:
+        for name, detail_hits in details.items():
+            if texts := [detail.text for detail in detail_hits if _are_in_same_item(hit, detail)]:
                 part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
-        names = (path.rpartition("/")[2] for one, _, path in self.paths if one == field)
-        if "first_name" in part and not takes_first_name(hit.steps[-1], names):
+
+        last_steps = (path.rpartition("/")[2] for mapped_field, _, path in self.paths if mapped_field == field)
+        if "first_name" in part and not takes_first_name(hit.steps[-1], last_steps):
             del part["first_name"]
         return part
 
-    def _walk(self, place: Place, item: object, chain: Chain) -> None:
+    def _walk(self, node: Place, element: object, chain: Chain) -> None:
+        """Visit an element and its descendants: update the statistics of their nodes, and collect the hits."""
         if len(chain) > DEEPEST:
             raise too_deep(self._file)
-        if isinstance(item, list | dict):
-            for name, values, is_list in children(item):
-                if name in _OWN_TEXT and values and isinstance(values[0], str):
-                    self._walk(place, values[0], chain)
+
+        if isinstance(element, list | dict):
+            for name, values, is_list in children(element):
+                if name in _TEXT_KEYS and values and isinstance(values[0], str):
+                    self._walk(node, values[0], chain)
                     continue
-                child = place.children.get(name) or self._new_place(place, name)
+                child = node.children.get(name) or self._add_node(node, name)
                 child.is_list |= is_list
                 for position, value in enumerate(values, 1):
                     self._walk(child, value, (*chain, (value, position, values)))
-        elif text := _text(item):
-            if place.last_record != self.root.records:
-                place.records, place.last_record, place.first_text = place.records + 1, self.root.records, text
-            elif text != place.first_text:
-                place.repeats = True
-            place.count += 1
-            if len(place.values) < MOST_VALUES:
-                place.values[text[:200]] = None
-            for field, rank, path, conditions in place.wanted:
-                if not conditions or all(one.holds(chain) for one in conditions):
-                    self._found.add(path)
-                    self._hits.setdefault(field, []).append(Hit(rank, text, place.steps, chain, conditions))
+            return
 
-    def _new_place(self, parent: Place, name: str) -> Place:
-        self._places += 1
-        if self._places > MOST_PLACES:
+        text = _format_scalar(element)
+        if not text:
+            return
+        if node.last_record != self.root.records:
+            node.records += 1
+            node.last_record = self.root.records
+            node.first_text = text
+        elif text != node.first_text:
+            node.repeats = True
+        node.count += 1
+        if len(node.values) < MOST_VALUES:
+            node.values[text[:200]] = None
+
+        for field, rank, path, conditions in node.wanted:
+            if not conditions or all(condition.holds(chain) for condition in conditions):
+                self._matched_paths.add(path)
+                self._hits_by_field.setdefault(field, []).append(Hit(rank, text, node.steps, chain, conditions))
+
+    def _add_node(self, parent: Place, name: str) -> Place:
+        self._node_count += 1
+        if self._node_count > MOST_PLACES:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
-        step = name if name == ".." else re.sub(r"[/|\[\]]", " ", _text(name[:200])).strip(".$") or "_"
-        place = parent.children[name] = Place((*parent.steps, step))
-        # The path of an element that holds others meets them all, so it is right only if there is one.
-        place.wanted = [one for one in parent.wanted if not name.startswith("@") and not one[2].startswith(".")]
-        place.wanted += [
-            (field, rank, path, _conditions(path, place.steps))
-            for field, rank, path in self.paths
-            if fits(path, place.steps) and ("/" in path or parent.steps not in self._parts)
-        ]
-        return place
+
+        step = name
+        if name != "..":
+            step = re.sub(r"[/|\[\]]", " ", _format_scalar(name[:200])).strip(".$") or "_"
+        node = parent.children[name] = Place((*parent.steps, step))
+
+        # A path to an element also matches all its child elements, so it is right only if there is just one.
+        if not name.startswith("@"):
+            node.wanted = [mapping for mapping in parent.wanted if not mapping[2].startswith(".")]
+        for field, rank, path in self.paths:
+            if fits(path, node.steps) and ("/" in path or parent.steps not in self._parts):
+                node.wanted.append((field, rank, path, _resolve_conditions(path, node.steps)))
+        return node
 
 
-def _selects(name: str) -> bool:
-    return _SELECTOR.search(_word(name)) is not None
+def _set_field(row: Row, field: str, hits: Sequence[Hit]) -> None:
+    """Set a field of the row. Different values for a field that can have only one refuse the record."""
+    texts = list(dict.fromkeys(hit.text for hit in hits))
+    if field in LISTS or field == "publication":
+        row.fields[field] = AND.join(texts)
+        return
+
+    row.fields[field] = texts[0]
+    if len(texts) > 1 and field not in {"published", "words"}:
+        remedy = f"name one place in 'columns'{_suggest_paths(hits)}, or other 'records'"
+        row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
 
 
-def _choices(found: Sequence[Hit]) -> str:
-    """The paths that would each give one of these values, as part of a remedy."""
+def _is_selector(name: str) -> bool:
+    """Return whether a key such as `role` or `lang` distinguishes the items of a list."""
+    return _SELECTOR.search(_normalise_step(name)) is not None
 
-    def by_key(item: object, _position: int, items: list[Any]) -> str:
-        pairs = item.items() if items[1:2] and isinstance(item, dict) else ()
-        return next((f"[{key[:50]}={_text(value)[:50]}]" for key, value in pairs if _selects(key)), "")
 
-    def by_position(_item: object, position: int, items: list[Any]) -> str:
-        return f"[{_LAST if position == len(items) else position}]" if items[1:2] else ""
-
-    for choose in (by_key, by_position):
-        paths = {"/".join(name + choose(*one) for name, one in zip(hit.steps, hit.chain, strict=True)) for hit in found}
+def _suggest_paths(hits: Sequence[Hit]) -> str:
+    """Return the part of a remedy that lists paths which would each select one of these values. It may be empty."""
+    for format_condition in (_format_key_condition, _format_position_condition):
+        paths = set()
+        for hit in hits:
+            steps = (name + format_condition(*link) for name, link in zip(hit.steps, hit.chain, strict=True))
+            paths.add("/".join(steps))
         if len(paths) > 1:
             return f", such as {format_short_list(sorted(paths), 4)}"
     return ""
 
 
-def _meet(one: Hit, other: Hit, depth: int = DEEPEST) -> bool:
-    """False for values in different items of one list above `depth`."""
-    for at, (step, other_step) in enumerate(zip(one.steps[:depth], other.steps, strict=False)):
-        if step != other_step or one.chain[at][0] is not other.chain[at][0]:
-            return step != other_step
+def _format_key_condition(element: object, _position: int, siblings: list[Any]) -> str:
+    if len(siblings) > 1 and isinstance(element, dict):
+        for key, value in element.items():
+            if _is_selector(key):
+                return f"[{key[:50]}={_format_scalar(value)[:50]}]"
+    return ""
+
+
+def _format_position_condition(_element: object, position: int, siblings: list[Any]) -> str:
+    if len(siblings) < 2:
+        return ""
+    return f"[{_LAST}]" if position == len(siblings) else f"[{position}]"
+
+
+def _are_in_same_item(first: Hit, second: Hit, max_depth: int = DEEPEST) -> bool:
+    """Return False if two values lie in different items of the same list, within the first `max_depth` steps."""
+    for depth, (first_step, second_step) in enumerate(zip(first.steps[:max_depth], second.steps, strict=False)):
+        if first_step != second_step:
+            return True
+        if first.chain[depth][0] is not second.chain[depth][0]:
+            return False
     return True
 
 
-def _replaces(better: Hit, other: Hit) -> bool:
-    """An alternative counts for each item of a list, unless it chooses among them, as `name[@lang=en] | name` does."""
-    differences = set(better.conditions) ^ set(other.conditions) if better.steps == other.steps else ()
-    return better.rank < other.rank and _meet(better, other, min((one.depth for one in differences), default=DEEPEST))
+def _supersedes(preferred: Hit, fallback: Hit) -> bool:
+    """Return whether a hit of an earlier alternative replaces a hit of a later one.
+
+    Alternatives apply to each item of a list separately, unless they choose among the items: `name[@lang=en] | name`.
+    """
+    if preferred.rank >= fallback.rank:
+        return False
+
+    max_depth = DEEPEST
+    if preferred.steps == fallback.steps:
+        differing_conditions = set(preferred.conditions) ^ set(fallback.conditions)
+        max_depth = min((condition.depth for condition in differing_conditions), default=DEEPEST)
+    return _are_in_same_item(preferred, fallback, max_depth)
 
 
-def _lacks_a_name(found: Sequence[Hit]) -> bool:
-    """True if a list has more parties than names. A party counts if it has the role that the path asks for."""
-    for hit in found:
-        roles = [one for one in hit.conditions if one.value and not SPELLING.search(one.key)]
-        for depth, (item, _, items) in enumerate(hit.chain):
-            here = [one for one in hit.conditions if one.depth == depth]
-            if len(items) <= len(found) or not isinstance(item, dict) or here != roles:
+def _lacks_a_name(hits: Sequence[Hit]) -> bool:
+    """Return whether a list has more parties than names. A party counts if it has the role that the path asks for."""
+    for hit in hits:
+        roles = [condition for condition in hit.conditions if condition.value and not SPELLING.search(condition.key)]
+        for depth, (element, _, siblings) in enumerate(hit.chain):
+            conditions_here = [condition for condition in hit.conditions if condition.depth == depth]
+            if len(siblings) <= len(hits) or not isinstance(element, dict) or conditions_here != roles:
                 continue
-            if sum(all(role.is_met_by(party) for role in roles) for party in items) > len(found):
+            party_count = sum(all(role.is_met_by(party) for role in roles) for party in siblings)
+            if party_count > len(hits):
                 return True
     return False

@@ -1,4 +1,8 @@
-"""The columns and paths of a register: which are read, and what the others look like."""
+"""An overview of a register's columns: which are read as which field, and which field an unused one resembles.
+
+"Column" includes the path of a value in XML or JSON. The checks that run before an import (`doubts`, `owner_places`,
+`open_points`) work on this overview.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -45,7 +49,7 @@ NAMES: Final = {
     "licensee": r"licensees?(?: name)?$",
 }
 NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
-_NO_NAME: Final = re.compile(
+_NOT_A_NAME_COLUMN: Final = re.compile(
     r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
     r"kind|categor|role|residence|source|office|citizen|format|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
@@ -57,130 +61,170 @@ _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)
 
 
 class SourceFields:
-    """The first `values` of each place, the field of each `used` one, and the `unused` ones that have values."""
+    """The columns of all sheets of a register.
+
+    `values` has the sample values of every column, and `used` the field of each column that is read. `unused` has the
+    non-blank samples of the columns that are neither read nor ignored. `gaps` are the columns that some records leave
+    empty.
+    """
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str, today: date) -> None:
-        self.sheets, self.hints, self.office, self.today = sheets, hints, office, today
-        self.values = {name: values for sheet in sheets for name, values in sheet.values.items()}
-        self.used = {name: field for sheet in sheets for name, field in sheet.columns.items()}
-        self.gaps = {name for sheet in sheets for name in sheet.gaps}
+        self.sheets = sheets
+        self.hints = hints
+        self.office = office
+        self.today = today
+        self.values = {column: values for sheet in sheets for column, values in sheet.values.items()}
+        self.used = {column: field for sheet in sheets for column, field in sheet.columns.items()}
+        self.gaps = {column for sheet in sheets for column in sheet.gaps}
         self.fields = set(self.used.values())
         self.kinds = {row.fields.get("kind") or hints.kind or "mark" for sheet in sheets for row in sheet.rows}
-        self.unused = {
-            name: values
-            for sheet in sheets
-            for name in sheet.unused
-            if not is_ignored(name, hints) and (values := [v for v in sheet.values.get(name, ()) if not is_blank(v)])
-        }
         self.choices: dict[str, Sequence[str]] = {}
-        """The likely places of each field that is asked for."""
+        """The candidate columns of each field that the user is asked to map."""
+
+        self.unused: dict[str, list[str]] = {}
+        for sheet in sheets:
+            for column in sheet.unused:
+                samples = [text for text in sheet.values.get(column, ()) if not is_blank(text)]
+                if samples and not is_ignored(column, hints):
+                    self.unused[column] = samples
 
     def of(self, field: str) -> Sequence[str]:
-        """The places that the user may choose for a field, or else the one that is read."""
-        return self.choices.get(field) or [name for name, one in self.used.items() if one == field][:1]
+        """List the candidate columns of a field, or else the first column that is read as that field."""
+        return self.choices.get(field) or [column for column in self.used if self.used[column] == field][:1]
 
     def unused_dates(self) -> list[str]:
-        """The unused places with dates of the right itself."""
-        dated = (name for name, values in self.unused.items() if all(map(DATE.match, values[:5])))
-        return [name for name in dated if not OF_ANOTHER.search(words_of(name))]
+        """List the unused columns that hold dates of the right itself."""
+        date_columns = (column for column, values in self.unused.items() if all(map(DATE.match, values[:5])))
+        return [column for column in date_columns if not OF_ANOTHER.search(words_of(column))]
 
     def likely(self, field: str) -> list[str]:
-        """The unused places with a usual name of the field; else those whose name or values look like it."""
-        names = [name for name in self.unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
-        if field == "status" and not any(self._looks_like(field, name, self.unused[name]) for name in names):
-            names += [name for name in self.unused if re.search("(?:event|histor).*status$", words_of(name))]
-        names = [name for name in names if may_hold(field, name, self.unused[name])]
-        usual = [name for name in names if field_at(name) == field and not _ANY_ID.search(words_of(name))]
-        return usual or [name for name in names if self._looks_like(field, name, self.unused[name])]
+        """List the unused columns with a usual name of the field, or else those whose name or values resemble it."""
+        columns = [column for column in self.unused if not OF_ANOTHER.search(words_of(column)) or field == "licensee"]
+        if field == "status" and not any(self._looks_like(field, column) for column in columns):
+            columns += [column for column in self.unused if re.search("(?:event|histor).*status$", words_of(column))]
+        columns = [column for column in columns if may_hold(field, column, self.unused[column])]
 
-    def _looks_like(self, field: str, name: str, values: Sequence[str]) -> bool:
-        words, are_dates = words_of(name), sum(bool(DATE.match(text)) for text in values) * 2 > len(values)
-        is_named = re.search(NAMES[field], words) is not None
-        if field == "status":
-            stands_for_date = field_at(name) in NOUNS and "expires" not in self.fields  # `Expired: yes`
-            is_flag = stands_for_date or re.search(f"{NAMES['ended']}|granted|active|valid", words)
-            says_end = is_flag and yes_or_no(values[0]) is not None
-            known = sum(any(map(str.isalpha, text)) and bool(self.state(text) or is_dead(text)) for text in values)
-            return not (are_dates or (holds_codes(name, values) and "publication" in self.fields)) and bool(
-                is_named or DOCUMENTS.issubset(map(normalise_words, values)) or says_end or known * 3 >= len(values)
-            )
-        are_marks = set(map(self.kind, self.kinds)) == {Kind.TRADE_MARK}
-        if field == "kind":
-            kinds = [kind for text in values if (kind := self.kind(text))]
-            if are_marks:  # `Design` is a mark with a picture
-                return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
-            has_codes = "publication" in self.fields or holds_codes(name, values)
-            return len(kinds) * 3 >= len(values) or (is_named and len(values) > 1 and not has_codes)
-        if field == "number":
-            has_digits = any(re.search(r"\d", text) for text in values)
-            return not re.search(OWNER, words) and (
-                (is_named and has_digits) or all(map(_NUMBER.fullmatch, values[:5]))
-            )
-        if field == "owner":
-            return is_named and has_names(name, values)
-        if field == "extension":  # the day on which it was filed or granted says nothing of its length
-            return (
-                is_named and not are_marks and not (are_dates and re.search(r"(?<!if )\b(?:fil|applicat|grant)", words))
-            )
-        return is_named and (field not in NOUNS or are_dates)
+        by_name = [column for column in columns if field_at(column) == field and not _ANY_ID.search(words_of(column))]
+        return by_name or [column for column in columns if self._looks_like(field, column)]
+
+    def _looks_like(self, field: str, column: str) -> bool:
+        values = self.unused[column]
+        words = words_of(column)
+        name_matches = re.search(NAMES[field], words) is not None
+        are_dates = sum(bool(DATE.match(text)) for text in values) * 2 > len(values)
+
+        match field:
+            case "status":
+                return not are_dates and self._looks_like_status(column, name_matches=name_matches)
+            case "kind":
+                return self._looks_like_kind(column, name_matches=name_matches)
+            case "number":
+                if re.search(OWNER, words):
+                    return False
+                has_digits = any(re.search(r"\d", text) for text in values)
+                return (name_matches and has_digits) or all(map(_NUMBER.fullmatch, values[:5]))
+            case "owner":
+                return name_matches and has_names(column, values)
+            case "extension":
+                # The day on which an extension was filed or granted says nothing about its length.
+                is_procedural_date = are_dates and re.search(r"(?<!if )\b(?:fil|applicat|grant)", words)
+                return name_matches and not self._has_only_marks() and not is_procedural_date
+            case _:
+                return name_matches and (field not in NOUNS or are_dates)
+
+    def _looks_like_status(self, column: str, *, name_matches: bool) -> bool:
+        values = self.unused[column]
+        if "publication" in self.fields and holds_codes(column, values):
+            return False
+        if name_matches or DOCUMENTS.issubset(map(normalise_words, values)):
+            return True
+
+        stands_for_date = field_at(column) in NOUNS and "expires" not in self.fields  # `Expired: yes`
+        has_flag_name = stands_for_date or re.search(f"{NAMES['ended']}|granted|active|valid", words_of(column))
+        if has_flag_name and yes_or_no(values[0]) is not None:
+            return True
+
+        statuses = [text for text in values if any(map(str.isalpha, text)) and (self.state(text) or is_dead(text))]
+        return len(statuses) * 3 >= len(values)
+
+    def _looks_like_kind(self, column: str, *, name_matches: bool) -> bool:
+        values = self.unused[column]
+        kinds = [kind for kind in map(self.kind, values) if kind]
+        if self._has_only_marks():  # there, `Design` is a figurative mark
+            return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
+
+        has_kind_codes = "publication" in self.fields or holds_codes(column, values)
+        return len(kinds) * 3 >= len(values) or (name_matches and len(values) > 1 and not has_kind_codes)
+
+    def _has_only_marks(self) -> bool:
+        return set(map(self.kind, self.kinds)) == {Kind.TRADE_MARK}
 
     def state(self, word: str) -> str:
-        """What a word means as a status, if anything."""
-        said = (state for one, state in self.hints.statuses if normalise_words(one) == normalise_words(word))
-        return next(said, "") or state_of(word, self.office)
+        """Return the state that a status word means, by the user's `statuses` or by usage. Empty if it is unknown."""
+        mapped_states = (
+            state for status, state in self.hints.statuses if normalise_words(status) == normalise_words(word)
+        )
+        return next(mapped_states, "") or state_of(word, self.office)
 
     def kind(self, word: str) -> Kind | None:
-        """What a word means as a kind, if anything."""
+        """Return the kind of right that a word means, by the user's `kinds` or by usage. None if it is unknown."""
         return kind_of(dict(self.hints.kinds).get(word) or KINDS.get(normalise_words(word), word))
 
-    def ask_for(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> ImportIssue:
-        """The question for the place of a field. A single likely one is the guess."""
-        self.choices[field] = likely
-        name = self.exact(likely[0]) if len(likely) == 1 else ""
-        remedy = f"name it with 'columns: {{{field}: {quote_for_scenario(name) if name else 'NAME'}}}'{otherwise}"
-        return ImportIssue(said, remedy, ((field, name),) if name else (), field)
+    def ask_for(self, message: str, field: str, candidates: Sequence[str], remedy_suffix: str = "") -> ImportIssue:
+        """Build the issue that asks for a field's column, and keep the candidates. A single one becomes the guess."""
+        self.choices[field] = candidates
+        path = self.exact(candidates[0]) if len(candidates) == 1 else ""
+        example = quote_for_scenario(path) if path else "NAME"
+        guess = ((field, path),) if path else ()
+        return ImportIssue(message, f"name it with 'columns: {{{field}: {example}}}'{remedy_suffix}", guess, field)
 
-    def samples(self, names: Iterable[str], most: int = 12, values: int = 3) -> str:
-        """Places with their first values, and how to choose among the items of a list."""
+    def samples(self, columns: Iterable[str], max_columns: int = 12, values: int = 3) -> str:
+        """Format the columns with their first `values` values, and with how to choose among the items of a list."""
 
-        def sample(name: str) -> str:
-            texts = ", ".join(f"'{truncate(text, 30 + values)}'" for text in self.values.get(name, ())[:values])
-            choice = next((f"; to choose, write {self.conditions(one)}" for one in self.selectors(name)), "")
-            return f"{truncate(name, 200)} ({texts}{choice})"
+        def format_sample(column: str) -> str:
+            texts = ", ".join(f"'{truncate(text, 30 + values)}'" for text in self.values.get(column, ())[:values])
+            selectors = self.selectors(column)
+            advice = f"; to choose, write {self.conditions(selectors[0])}" if selectors else ""
+            return f"{truncate(column, 200)} ({texts}{advice})"
 
-        return format_short_list(map(sample, names), most)
+        return format_short_list(map(format_sample, columns), max_columns)
 
-    def selectors(self, name: str) -> list[str]:
-        """The places that tell the items of the lists around this one apart."""
-        found = (one for sheet in self.sheets for one in sheet.selectors[:100] if one != name)
-        return [one for one in found if f"{name}/".startswith(one.rpartition("/")[0] + "/")]
+    def selectors(self, column: str) -> list[str]:
+        """List the paths, such as `party/role`, that distinguish the items of the lists around this column."""
+        selectors = (selector for sheet in self.sheets for selector in sheet.selectors[:100] if selector != column)
+        return [selector for selector in selectors if f"{column}/".startswith(selector.rpartition("/")[0] + "/")]
 
     def conditions(self, selector: str) -> str:
-        """The ways to choose items by a selector, such as `party[role=holder]`."""
+        """Format the ways to choose list items by a selector, such as `party[role=holder]`."""
         *_, parent, key = selector.split("/")
         return parent + " or ".join(f"[{key}={truncate(value)}]" for value in self.values[selector][:8])
 
-    def exact(self, name: str) -> str:
-        """A path that fits only this place."""
-        return f"./{name}" if name[0] != "." and any(f"/{name}/" in f"{one}/" for one in self.values) else name
+    def exact(self, column: str) -> str:
+        """Return a path that matches only this column, anchored with `./` if it also occurs deeper in a record."""
+        if column[0] == ".":
+            return column
+        occurs_deeper = any(f"/{column}/" in f"{path}/" for path in self.values)
+        return f"./{column}" if occurs_deeper else column
 
 
-def field_at(name: str) -> str:
-    """The field for which this is a usual name, if any."""
-    return meaning.field if (meaning := meaning_at(tuple(name.split("/")))) else ""
+def field_at(column: str) -> str:
+    """Return the field for which this is a usual column name, or an empty string."""
+    meaning = meaning_at(tuple(column.split("/")))
+    return meaning.field if meaning else ""
 
 
-def has_names(name: str, values: Iterable[str]) -> bool:
-    """True if the place may hold the names of parties."""
-    is_name = (re.search(r"[^\W\d]", text) and yes_or_no(text) is None for text in values)
-    return not _NO_NAME.search(words_of(name)) and any(is_name)
+def has_names(column: str, values: Iterable[str]) -> bool:
+    """Return whether a column may hold the names of parties."""
+    if _NOT_A_NAME_COLUMN.search(words_of(column)):
+        return False
+    return any(re.search(r"[^\W\d]", text) and yes_or_no(text) is None for text in values)
 
 
-def or_ignore(names: Sequence[str]) -> str:
-    """The end of a remedy, for places that may be something else."""
-    return f", or {say_ignore(names)} if it is not"
+def or_ignore(columns: Sequence[str]) -> str:
+    """Format the end of a remedy, for columns that may hold something other than the suspected field."""
+    return f", or {say_ignore(columns)} if it is not"
 
 
-def say_ignore(names: Sequence[str]) -> str:
-    """The remedy that leaves these places out."""
-    return f"say 'ignore: [{', '.join(map(quote_for_scenario, names[:30]))}]'"
+def say_ignore(columns: Sequence[str]) -> str:
+    """Format the remedy that tells the user to ignore these columns."""
+    return f"say 'ignore: [{', '.join(map(quote_for_scenario, columns[:30]))}]'"

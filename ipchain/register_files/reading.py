@@ -1,9 +1,10 @@
-"""Read the files of a register: the rights that are taken, and the records that are refused.
+"""Read the files of a register into the rights that are imported and the records that are refused.
 
-    reading = read_register((("marks.csv", raw),), Hints(), law, date(2026, 12, 1))
+    reading = read_register((("marks.csv", raw),), Hints(), law, date(2026, 12, 1), office="DE")
 
-A record is taken whole or not at all. A value with two meanings refuses its record; what was assumed for a whole file
-stands in `notes`.
+The files are parsed into sheets, checked for issues that the user must resolve first, and joined into one record for
+each right. A record is imported whole or not at all: an ambiguous value refuses it. Assumptions that were made for a
+whole file are listed in `notes`.
 """
 
 import gc
@@ -23,6 +24,7 @@ from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATES, MAY_BE_DATES, normalise_words
 from ipchain.register_files.contradictions import contradictions
 from ipchain.register_files.dates import DateReader, order_shown
+from ipchain.register_files.delimited import TableRow
 from ipchain.register_files.guessing import kind_shown, words_of
 from ipchain.register_files.headings import take_headings
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
@@ -78,11 +80,13 @@ from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.suggestions import format_short_list
 
 LONGEST_RECORD: Final = 4_000
-"""Characters in the words and names of one right, so that it fits into an entry."""
+"""The limit on the words and party names of one right, so that it fits into a ledger entry."""
 
-_MOST_TRIED: Final = 20_000
-"""The refusal of a larger register does not wait for a second reading."""
+_MAX_TRIAL_ROWS: Final = 20_000
+"""A larger register is refused at once, without a trial import to find further issues."""
 
+_RIGHT_DATES: Final = DATES[:5]
+_LICENCE_DATES: Final = DATES[5:]
 _UNITS: Final = "day|month|year"
 _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNORECASE)
 _MUST_AGREE: Final = tuple(
@@ -90,15 +94,16 @@ _MUST_AGREE: Final = tuple(
     for name in ParsedRight.__struct_fields__
     if name not in {"file", "row", "number", "words", "status", "published"}
 )
+"""The fields in which two notices about one right must not differ."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
 _US_CLASSES: Final = re.compile(rf"\b(?:{'|'.join(sorted(HABITS['US'].other_classes))})\b")
 """The USPTO's own classes of certification marks and collective membership marks."""
-_SHOWS_OFFICE: Final = {
+_OFFICE_BY_COLUMN: Final = {
     "ip right type": "AU", "gained registration status date": "AU", "cfh status cd": "US", "serial no": "US",
     "serial number": "US",
 }  # fmt: skip
-"""Columns that show whose status words a file has."""
+"""Columns that reveal which office's status words a file uses."""
 
 
 Days = Mapping[str, date | None]
@@ -116,7 +121,10 @@ class FileRead:
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """The result of reading a register. `Taken.state` is what the status says; the calendar may move it."""
+    """The result of reading a register.
+
+    `taken` has the imported rights. Their `state` is what the file's status says; the calendar may still change it.
+    """
 
     files: tuple[FileRead, ...]
     notes: tuple[str, ...]
@@ -128,617 +136,819 @@ class Reading:
 def read_register(
     files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, *, office: str, shared_with: Sequence[str] = ()
 ) -> Reading:
-    """Read the register of `office`, which may be empty, on a legal date. Raises UnreadableRegister.
+    """Read the register of `office`, which may be empty, as of the legal date `today`. Raises UnreadableRegister.
 
-    Records of the offices `shared_with` are skipped: those offices read the same files.
+    Records of the offices in `shared_with` are skipped, because those offices read the same files.
     """
-    # The collector would walk the growing heap of cells again and again, and find no cycle.
+    # The garbage collector would scan the growing heap of cells again and again, and find no cycle.
     was_collecting = gc.isenabled()
     gc.disable()
     try:
         notes: list[str] = []
-        survey = _survey(files, hints, office, today, notes)
+        survey = _survey_files(files, hints, office, today, notes)
         if survey.points:
             survey.add_lesser_points()
-            if sum(len(sheet.rows) for sheet in survey.sheets) <= _MOST_TRIED:
-                _look_ahead(survey, files, law, today, office)
+            if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
+                _add_trial_issues(survey, files, law, today, office)
             raise OpenPoints(survey.sheets[0].name, survey.points)
-        return _read(survey, law, today, office, shared_with, notes)
+        return _read_records(survey, law, today, office, shared_with, notes)
     finally:
         if was_collecting:
             gc.enable()
 
 
 def open_points(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> Survey:
-    """All that a mapping of these files should settle. Raises UnreadableRegister."""
-    survey = _survey(files, hints, office, today, [])
+    """Find all issues that a mapping of these files should resolve. Raises UnreadableRegister."""
+    survey = _survey_files(files, hints, office, today, [])
     survey.add_lesser_points()
-    _look_ahead(survey, files, law, today, office)
+    _add_trial_issues(survey, files, law, today, office)
     return survey
 
 
-def _look_ahead(survey: Survey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
-    """Read the files as if the user had agreed to the guess, and add what the next round would ask."""
-    if (hints := survey.agreed()) is None:
+def _add_trial_issues(survey: Survey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
+    """Import the files as if the user had accepted the guesses, and add the issues that this would raise."""
+    hints = survey.agreed()
+    if hints is None:
         return
     with suppress(UnreadableRegister):
-        trial = _survey(files, hints, office, today, [])
+        trial = _survey_files(files, hints, office, today, [])
         survey.add((*trial.points, *trial.lesser))
-        if (further := survey.agreed()) and further != hints:  # the guessed places have raised new points
-            trial = _survey(files, further, office, today, [])
+        refined_hints = survey.agreed()
+        if refined_hints and refined_hints != hints:  # the guessed columns have raised new issues
+            trial = _survey_files(files, refined_hints, office, today, [])
         if not {"number", "registration_number"}.isdisjoint(trial.used.values()):
-            survey.add_refusals(_read(trial, law, today, office, (), []).refused, trial)
+            survey.add_refusals(_read_records(trial, law, today, office, (), []).refused, trial)
 
 
-def _read(
+def _read_records(
     survey: Survey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
 ) -> Reading:
     hints = survey.hints
-    joiner = Joiner(survey.sheets, office, hints.kind, [word for word, state in hints.statuses if state == NO_STATE])
+    stateless_statuses = [word for word, state in hints.statuses if state == NO_STATE]
+    joiner = Joiner(survey.sheets, office, hints.kind, stateless_statuses)
     sheets = (*joiner.main, *joiner.joined)
     reader = _RecordReader(sheets, hints, law, today, office)
+
     results: list[ParsedRight | Refusal] = []
-    for record in joiner.records(None if hints.old_reading else reader.published):
+    for record in joiner.records(None if hints.old_reading else reader.read_publication_date):
         if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
-            _read_owners_only(reader.owners, record, is_own=False)
+            _read_owners_only(reader.owners, record, is_foreign=True)
             continue
         try:
             results.append(reader.read(record))
         except InvalidField as fault:
             results.append(_refusal(record.first, record.number, fault))
-            _read_owners_only(reader.owners, record, is_own=fault.name != "office")
+            _read_owners_only(reader.owners, record, is_foreign=fault.name == "office")
         if len(results) > MOST_RECORDS:
             raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
     if not results:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
-    unclear = reader.owners.unclear([one for one in results if isinstance(one, ParsedRight)])
+
+    faults_by_owners = reader.owners.unclear([result for result in results if isinstance(result, ParsedRight)])
     survey.likely_owners = reader.owners.guesses
-    taken, refused = [], []
-    for one in results:
-        if isinstance(one, Refusal):
-            refused.append(one)
-        elif one.owners in unclear:
-            refused.append(_refusal(one, one.number, unclear[one.owners]))
+    rights = []
+    refusals = []
+    for result in results:
+        if isinstance(result, Refusal):
+            refusals.append(result)
+        elif result.owners in faults_by_owners:
+            refusals.append(_refusal(result, result.number, faults_by_owners[result.owners]))
         else:
-            taken.append(one)
-    notes += [
-        *(note for sheet in sheets for note in sheet.notes[: None if sheet.is_xml else 5]),
-        *map(str, survey.lesser),
-        *joiner.notes,
-        *reader.notes(),
-        *contradictions(taken, law, today),
-    ]
-    read = tuple(FileRead(sheet.name, sheet.columns, tuple(dict.fromkeys(sheet.unused))) for sheet in sheets)
-    return Reading(read, tuple(dict.fromkeys(notes)), tuple(refused), tuple(joiner.repeated), tuple(taken))
+            rights.append(result)
+
+    for sheet in sheets:
+        notes += sheet.notes if sheet.is_xml else sheet.notes[:5]
+    notes += [*map(str, survey.lesser), *joiner.notes, *reader.list_notes(), *contradictions(rights, law, today)]
+    files = tuple(FileRead(sheet.name, sheet.columns, tuple(dict.fromkeys(sheet.unused))) for sheet in sheets)
+    return Reading(files, tuple(dict.fromkeys(notes)), tuple(refusals), tuple(joiner.repeated), tuple(rights))
 
 
-def _read_owners_only(reader: OwnerReader, record: Gathered, *, is_own: bool) -> None:
-    """One round asks for the owners of a refused record too. Those of another office show how the file writes them."""
+def _read_owners_only(reader: OwnerReader, record: Gathered, *, is_foreign: bool) -> None:
+    """Read the owners of a record that is not imported.
+
+    The user is asked about a refused record's owners in the same round. Those of another office's record only show how
+    the file writes names.
+    """
     with suppress(InvalidField):
-        (reader.read if is_own else reader.add_evidence)([part for _, part in _parts(record)])
+        parts = [part for _, part in _parts(record)]
+        if is_foreign:
+            reader.add_evidence(parts)
+        else:
+            reader.read(parts)
 
 
-def _refusal(place: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
+def _refusal(origin: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
     value = fault.value.replace(AND, "; ")[:200]
-    return Refusal(place.file, place.row, number, fault.name, value, fault.why, fault.remedy)
+    return Refusal(origin.file, origin.row, number, fault.name, value, fault.why, fault.remedy)
 
 
-def _survey(files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str]) -> Survey:
-    """The sheets of the files, and what they leave open. A file that is no register is noted, unless all are none."""
-    sheets, others = _sheets(files, hints, office)
-    if not sheets and not (others and others[0].sheet):
-        raise others[0] if others else UnreadableRegister("there is no table and no XML file", "name the files")
-    notes += [f"not read: {error.message}" for error in others[:5]]
+def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str]) -> Survey:
+    """Parse the files into sheets, and find their issues.
+
+    A file that is not a register only adds to `notes`, unless no file is one.
+    """
+    sheets, header_errors = _read_sheets(files, hints, office)
+    if not sheets and not header_errors:
+        raise UnreadableRegister("there is no table and no XML file", "name the files")
+    if not sheets and not header_errors[0].sheet:
+        raise header_errors[0]
+    notes += [f"not read: {error.message}" for error in header_errors[:5]]
+
     numbered = [sheet for sheet in sheets if not {"number", "registration_number"}.isdisjoint(sheet.columns.values())]
     notes += [f"{sheet.name} is not read: it has no number" for sheet in sheets if sheet not in numbered]
+    usable_sheets = numbered or sheets
     if hints.old_reading:
         notes.append(OLD_READING)
     else:
         for sheet in numbered:
             publications.take_numbers_from_links(sheet)
-        notes += take_headings(numbered or sheets, hints)
-        notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints, office))
-    survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office, today)
-    if not sheets:
-        survey.points.insert(
-            0, ImportIssue(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy)
-        )
+        notes += take_headings(usable_sheets, hints)
+        notes += dict.fromkeys(_assign_kinds(usable_sheets, hints, office))
+    if sheets:
+        return Survey(usable_sheets, hints, office, today)
+
+    # No header was recognised. Survey the first table anyway, and report that as its first issue.
+    error = header_errors[0]
+    assert error.sheet
+    survey = Survey([error.sheet], hints, office, today)
+    survey.points.insert(0, ImportIssue(error.message.removeprefix(f"{error.sheet.name}: "), error.remedy))
     return survey
 
 
-def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
-    """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
-    words = KINDS | {normalise_words(word): kind for word, kind in hints.kinds}
-    series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
-    numbers = (row.fields.get("number", "") for sheet in sheets for row in sheet.rows)
-    met = {start for number in (numbers if series else ()) for start, _ in series if number.startswith(start)}
-    if missed := [quote_for_scenario(f"{start}*") for start, _ in series if start not in met]:
-        yield f"no number begins with {format_short_list(missed, 5)} of 'kinds'; only a '*' at the end stands for other signs"
-    is_shown = hints.kind or any(map(kind_shown, sheets))
+def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
+    """Give each row the kind of right that its file shows, and yield a note where that may surprise the user."""
+    kind_by_word = KINDS | {normalise_words(word): kind for word, kind in hints.kinds}
+    prefix_kinds = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
+    yield from _note_unused_prefixes(sheets, [prefix for prefix, _ in prefix_kinds])
+
+    is_kind_known = hints.kind or any(map(kind_shown, sheets))
     for sheet in sheets:
-        # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
+        # A patent gazette has utility models too, so a kind outside the records is only a default, like the hint.
         has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
         has_titles = any(field == "words" and "title" in normalise_words(name) for name, field in sheet.columns.items())
-        usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
-        for fields in (row.fields for row in sheet.rows):
-            if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
-                fields["kind"] = usual
-                yield f"{sheet.name}: its names are those of a {usual} register; if it is not, say 'kind: KIND'"
+        may_hold_other_kinds = sheet.records or hints.columns or hints.status or has_titles
+        sheet_kind = "" if has_kinds or hints.kind else kind_shown(sheet)
+
+        for row in sheet.rows:
+            fields = row.fields
+            if sheet_kind not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
+                fields["kind"] = sheet_kind
+                yield f"{sheet.name}: its names are those of a {sheet_kind} register; if it is not, say 'kind: KIND'"
             if "kind" in fields:
-                fields["kind"] = words.get(_folded(fields["kind"]), fields["kind"])
-            kind = _kind_of(fields.get("kind", hints.kind))
-            if said := [one for start, one in series if fields.get("number", "").startswith(start)]:
-                fields["kind"] = said[0]
-            elif (
-                not is_shown and "kind" not in fields and (sheet.records or hints.columns or hints.status or has_titles)
-            ):
+                fields["kind"] = kind_by_word.get(_cached_normalise(fields["kind"]), fields["kind"])
+
+            row_kind = _cached_kind_of(fields.get("kind", hints.kind))
+            kinds_by_prefix = [kind for prefix, kind in prefix_kinds if fields.get("number", "").startswith(prefix)]
+            may_be_patent_document = row_kind is Kind.PATENT and not has_kinds
+            if kinds_by_prefix:
+                fields["kind"] = kinds_by_prefix[0]
+            elif not is_kind_known and "kind" not in fields and may_hold_other_kinds:
                 yield "nothing shows the kind, so the rights are trade marks; if they are not, say 'kind: KIND'"
-            elif kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields, office)):
-                fields["kind"] = words.get(shown, shown)
-                yield f"a right whose number or kind code is that of a {shown} is read as a {fields['kind']}"
-            elif kind and hints.kind not in {"", kind.value}:
-                yield f"where the file says {kind.value}, that counts and not 'kind: {hints.kind}'"
+            elif may_be_patent_document and (document_kind := publications.kind_shown(fields, office)):
+                fields["kind"] = kind_by_word.get(document_kind, document_kind)
+                yield f"a right whose number or kind code is that of a {document_kind} is read as a {fields['kind']}"
+            elif row_kind and hints.kind not in {"", row_kind.value}:
+                yield f"where the file says {row_kind.value}, that counts and not 'kind: {hints.kind}'"
 
 
-def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Sheet], list[NoHeader]]:
-    """The records of all files, and the files that are no register."""
+def _note_unused_prefixes(sheets: Sequence[Sheet], prefixes: Sequence[str]) -> Iterator[str]:
+    """Yield a note if the user's `kinds` has number prefixes that no number begins with."""
+    unused_patterns = []
+    for prefix in prefixes:
+        numbers = (row.fields.get("number", "") for sheet in sheets for row in sheet.rows)
+        if not any(number.startswith(prefix) for number in numbers):
+            unused_patterns.append(quote_for_scenario(f"{prefix}*"))
+    if unused_patterns:
+        patterns = format_short_list(unused_patterns, 5)
+        yield f"no number begins with {patterns} of 'kinds'; only a '*' at the end stands for other signs"
+
+
+def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Sheet], list[NoHeader]]:
+    """Parse all files into sheets. Also return the errors of the files that are not a register."""
     sheets: list[Sheet] = []
-    others: list[NoHeader] = []
-    xml, json, rows, cells_left = list[File](), list[File](), 0, MOST_CELLS
+    header_errors: list[NoHeader] = []
+    xml_files: list[File] = []
+    json_files: list[File] = []
+    total_rows = 0
+    total_cells = 0
     for name, content in Unpacker().files(files):
         book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
         tables = book.sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
+            if isinstance(table, bytes) and is_xml(table):
+                xml_files.append((title, table))
+                continue
+            if isinstance(table, bytes) and is_json(table) and not hints.old_reading:
+                json_files.append((title, table))
+                continue
+
+            if len(sheets) + len(header_errors) >= MOST_TABLES:
+                raise UnreadableRegister(f"the register has more than {MOST_TABLES} tables", "name fewer files")
+            row_count, cell_count = _measure_table(table)
+            total_rows += row_count
+            total_cells += cell_count
+            if total_rows > MOST_ROWS or total_cells > MOST_CELLS:
+                message = f"with {title}, the register has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
+                raise UnreadableRegister(message, "take a part of it")
+
             try:
-                if isinstance(table, bytes) and (is_xml(table) or (is_json(table) and not hints.old_reading)):
-                    (xml if is_xml(table) else json).append((title, table))
-                    continue
-                if len(sheets) + len(others) >= MOST_TABLES:
-                    raise UnreadableRegister(f"the register has more than {MOST_TABLES} tables", "name fewer files")
                 if isinstance(table, bytes):
-                    rows += max(table.count(b"\n"), table.count(b"\r"))
-                    cells_left -= max(map(table.count, (b",", b";", b"|", b"\t", b" ")))
-                else:
-                    rows, cells_left = rows + len(table), cells_left - sum(len(row.cells) for row in table)
-                if rows > MOST_ROWS or cells_left < 0:
-                    said = f"with {title}, the register has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
-                    raise UnreadableRegister(said, "take a part of it")
-                if isinstance(table, bytes):
-                    sheets.append(sheet_of_text(title, table, hints))
+                    sheet = sheet_of_text(title, table, hints)
                 else:
                     assert isinstance(book, Workbook)
                     sheet = sheet_of_rows(title, table, hints, counts_from_1904=book.counts_from_1904)
                     for row in sheet.rows:
                         row.headings = (book.title_of(title),)
-                    sheets.append(sheet)
+                sheets.append(sheet)
             except NoHeader as error:
-                others.append(error)
-    sheets += sheets_of_xml(xml, hints, office, others) if xml else ()
-    sheets += [sheet_of_nested(json, hints, outline_of(json, hints))] if json else ()
-    return sheets, others
+                header_errors.append(error)
+
+    if xml_files:
+        sheets += sheets_of_xml(xml_files, hints, office, header_errors)
+    if json_files:
+        sheets.append(sheet_of_nested(json_files, hints, outline_of(json_files, hints)))
+    return sheets, header_errors
+
+
+def _measure_table(table: bytes | Sequence[TableRow]) -> tuple[int, int]:
+    """Count the rows and cells of a worksheet, or estimate them for a text file that is not yet parsed."""
+    if not isinstance(table, bytes):
+        return len(table), sum(len(row.cells) for row in table)
+    row_count = max(table.count(b"\n"), table.count(b"\r"))
+    cell_count = max(map(table.count, (b",", b";", b"|", b"\t", b" ")))
+    return row_count, cell_count
 
 
 class _RecordReader:
-    """Turns the texts of one record into a right."""
+    """Turns the texts of each joined record into a `ParsedRight`, and collects notes on what it assumed."""
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, law: OfficeLaw, today: date, office: str) -> None:
-        self._hints, self._law, self._today, self._office = hints, law, today, office
-        self._fields = {field for sheet in sheets for field in sheet.columns.values()}
-        named = {field: name for sheet in sheets for name, field in sheet.columns.items()}
-        self._office_column = named.get("office", "office")
-        self._extension_unit = next(iter(re.findall(_UNITS, words_of(named.get("extension", "")))), "day")
+        self._hints = hints
+        self._law = law
+        self._today = today
+        self._office = office
+        self._notes: dict[str, None] = {}  # an ordered set
+        self.owners = OwnerReader(sheets, hints, today, self._notes)
+
+        columns = [(column, field) for sheet in sheets for column, field in sheet.columns.items()]
+        column_by_field = {field: column for column, field in columns}
+        self._mapped_fields = set(column_by_field)
+        self._office_column = column_by_field.get("office", "office")
+        extension_units = re.findall(_UNITS, words_of(column_by_field.get("extension", "")))
+        self._extension_unit = extension_units[0] if extension_units else "day"
         self._has_designations = not hints.old_reading and any(
-            field == "filed" and "designation" in words_of(name)
-            for one in sheets
-            for name, field in one.columns.items()
+            field == "filed" and "designation" in words_of(column) for column, field in columns
         )
-        self._has_licences = not self._fields.isdisjoint(("exclusive", *DATES[5:]))
-        self._pads_classes = any(
+        self._has_licences = not self._mapped_fields.isdisjoint(("exclusive", *_LICENCE_DATES))
+        self._has_padded_classes = any(
             cells.PADDED_CLASSES.search(row.fields.get("classes", "")) for sheet in sheets for row in sheet.rows[:2000]
         )
-        self._mapped = {normalise_words(word) or word: state for word, state in hints.statuses}
-        self._states: dict[tuple[str, str, Kind], str] = {}
-        self._notes: dict[str, None] = {}
-        self.owners = OwnerReader(sheets, hints, today, self._notes)
-        shown = (_SHOWS_OFFICE.get(normalise_words(name)) for sheet in sheets for name in sheet.columns)
-        words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
-        self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
-        self._tells_grants = any(
+
+        status_words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
+        self._user_statuses = {normalise_words(word) or word: state for word, state in hints.statuses}
+        self._state_cache: dict[tuple[str, str, Kind], str] = {}
+        self._status_office = _detect_status_office(sheets, status_words) or office
+        """The office whose status words the files use."""
+        self._uses_word_pending = "pending" in status_words
+        # A status may come from a heading, without a column.
+        self._all_rows_have_status = all("status" in row.fields for sheet in sheets for row in sheet.rows)
+        self._files_show_grants = any(
             "registered" in row.fields or registration_number(row.fields) for sheet in sheets for row in sheet.rows
         )
-        self._has_statuses = all("status" in row.fields for sheet in sheets for row in sheet.rows)  # by their headings
-        self._tells_pending = "pending" in words
-        self._has_unread_grants = any("grant" in words_of(name) for sheet in sheets for name in sheet.unused)
-        self._dates: dict[str, DateReader] = {}
-        for sheet in sheets:
-            texts = {
-                part[name] for name in set(sheet.columns.values()).intersection(MAY_BE_DATES) for row in sheet.rows
-                for part in (row.fields, *row.more) if name in part
-            }  # fmt: skip
-            stated = hints.dates or sheet.date_order
-            reader = DateReader(
-                stated or order_shown(texts), today, is_stated=bool(stated), old_reading=hints.old_reading
-            )
-            self._dates |= dict.fromkeys({row.file for row in sheet.rows}, reader)
+        self._has_unread_grants = any("grant" in words_of(column) for sheet in sheets for column in sheet.unused)
 
-    def notes(self) -> Iterator[str]:
-        """What was assumed."""
-        if "status" not in self._fields and not self._hints.status and not self._has_statuses:
+        self._date_readers: dict[str, DateReader] = {}  # by file
+        for sheet in sheets:
+            reader = _build_date_reader(sheet, hints, today)
+            self._date_readers |= dict.fromkeys({row.file for row in sheet.rows}, reader)
+
+    def list_notes(self) -> Iterator[str]:
+        """Yield what was assumed while reading."""
+        if "status" not in self._mapped_fields and not self._hints.status and not self._all_rows_have_status:
             yield "no column holds the status: a right with a grant or an expiry date is registered, and others are not"
-        if "filed" not in self._fields:
+        if "filed" not in self._mapped_fields:
             yield "no column holds the filing date: the date of registration counts, or else the day of the import"
         yield from self._notes
-        for reader in self._dates.values():
+        for reader in self._date_readers.values():
             yield from reader.notes
 
-    def published(self, row: Row) -> date | None:
-        """The day of a row's publication, if it can be read."""
+    def _note(self, assumption: str) -> None:
+        self._notes[assumption] = None
+
+    def read_publication_date(self, row: Row) -> date | None:
+        """Return the date of a row's publication, or None if it is missing or unreadable."""
         try:
-            return self._dates[row.file].read("published", row.fields.get("published", ""))
+            return self._date_readers[row.file].read("published", row.fields.get("published", ""))
         except InvalidField:
             return None
 
     def read(self, record: Gathered) -> ParsedRight:
-        """Raises InvalidField, also if further notices on the right disagree."""
-
-        def read_notice(notice: Gathered, owners: Names = ()) -> ParsedRight:
-            try:
-                return self._right(notice, owners)
-            except InvalidField as fault:
-                raise fault.at(f"row {notice.first.row}") from None
-
-        with_owners = (one for one in record.notices if owners_of(one.first) and not owners_of(record.first))
-        right = self._right(record, next((read_notice(one).owners for one in with_owners), ()))
+        """Read a record, and merge its further notices. Raises InvalidField, also if the notices disagree."""
+        owners_from_notice: Names = ()
         for notice in record.notices:
-            right = _merged(right, read_notice(notice, right.owners))
-            self._notes["records that agree on one right count as one"] = None
+            if owners_of(notice.first) and not owners_of(record.first):
+                owners_from_notice = self._read_notice(notice).owners
+                break
+
+        right = self._read_right(record, owners_from_notice)
+        for notice in record.notices:
+            right = _merge_notice(right, self._read_notice(notice, right.owners))
+            self._note("records that agree on one right count as one")
         return right
 
-    def _right(self, record: Gathered, known_owners: Names = ()) -> ParsedRight:
+    def _read_notice(self, notice: Gathered, fallback_owners: Names = ()) -> ParsedRight:
+        try:
+            return self._read_right(notice, fallback_owners)
+        except InvalidField as fault:
+            raise fault.at(f"row {notice.first.row}") from None
+
+    def _read_right(self, record: Gathered, fallback_owners: Names) -> ParsedRight:
         if record.fault:
             raise record.fault
+        main_row = record.first
         parts = _parts(record)
-        own, files = _own_fields(parts)
-        kind = self._kind(own)
-        if self._office and "office" not in own and cells.office_before(record.number) not in {"", self._office}:
-            self._notes[f"some numbers begin with the code of another office, and are taken for {self._office}"] = None
-        days: Days = {name: self._dates[files[name]].read(name, own[name]) for name in DATES[:5] if name in own}
-        filed, registered, expires = days.get("filed"), days.get("registered"), days.get("expires")
+        fields, file_by_field = _collect_single_fields(parts)
+        kind = self._read_kind(fields)
+        if self._office and "office" not in fields and cells.office_before(record.number) not in {"", self._office}:
+            self._note(f"some numbers begin with the code of another office, and are taken for {self._office}")
+
+        dates: Days = {
+            name: self._date_readers[file_by_field[name]].read(name, fields[name])
+            for name in _RIGHT_DATES
+            if name in fields
+        }
+        filed = dates.get("filed")
+        published = dates.get("published")
+        registered = dates.get("registered")
+        expires = dates.get("expires")
+        ended = dates.get("ended")
         if self._has_designations and filed and registered and registered < filed:
-            self._notes["a mark that is registered before its designation counts as registered on the designation"] = (
-                None
-            )
+            self._note("a mark that is registered before its designation counts as registered on the designation")
             registered = filed
-        registration = registration_number(record.first.fields)
+        registration = registration_number(main_row.fields)
         if cells.is_lost(registration):
-            self._notes["a spreadsheet has destroyed registration numbers: export this column as text"] = None
-        word = own.get("status", "")
-        if self._meaning(word) == NO_STATE:
-            own = {name: text for name, text in own.items() if name not in {"status", "state"}}
-            state = state_for(kind, self._without_status(registered, expires))
-        else:
-            state = state_for(kind, self._state(own, kind, registered, expires, registration))
-        if not own.get("status") and "state" not in own and not self._hints.old_reading:
-            has_facts = filed or registered or expires or registration or publications.code_of(record.first.fields)
-            if word and not (has_facts or self._hints.status):
-                raise InvalidField("status", word, "nothing says whether the right is granted", "say 'status: STATE'")
-            state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
-        elif (
-            state in GRANTED
-            and not (registered or registration)
-            and self._is_live_application(word, kind, record.first.fields)
-        ):
-            state = state_for(kind, publications.APPLICATION)
-        elif state in PENDING and not self._hints.old_reading:
-            self._check_pending(word, kind, record.first.fields, has_date=registered not in {None, filed})
-        if (ended := days.get("ended")) and not own.get("status") and not is_ended(state):
-            state = state_for(kind, self._after_end(state, own["ended"], days, registration))
-        if PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
-            expires = self._extended(own["extension"], self._dates[files["extension"]], kind, days) or expires
-        if kind is Kind.DESIGN and PHASE[State(state)] is Phase.PROTECTED and not (registered or expires):
-            registered = self._grant_of_design(record.first.fields, days.get("published"))
-        is_bare = not (word or filed or registered or expires or ended or "extension" in own)
-        if is_bare and self._has_run_out(state, kind, days.get("published")):
+            self._note("a spreadsheet has destroyed registration numbers: export this column as text")
+
+        status = fields.get("status", "")
+        state = self._determine_state(fields, main_row.fields, kind, dates, registered, registration)
+        is_protected = PHASE[State(state)] is Phase.PROTECTED
+        if is_protected and fields.get("extension", "").strip("0.,"):
+            date_reader = self._date_readers[file_by_field["extension"]]
+            expires = self._apply_extension(fields["extension"], date_reader, kind, dates) or expires
+        if is_protected and kind is Kind.DESIGN and not (registered or expires):
+            registered = self._estimate_design_grant(main_row.fields, published)
+        has_term_facts = any((status, filed, registered, expires, ended, "extension" in fields))
+        if not has_term_facts and self._has_run_out(state, kind, published):
             state = state_for(kind, "expired")
         expires = (ended or expires) if is_ended(state) else (expires or ended)
-        priorities, basic_marks, pledges, fee_due = particulars_in(
-            parts, self._dates[record.first.file].read, self._notes
-        )
-        self._check_dates(own, filed, registered, expires, [one.filed for one in priorities])
+
+        parse_date = self._date_readers[main_row.file].read
+        priorities, basic_marks, pledges, fee_due = particulars_in(parts, parse_date, self._notes)
+        self._check_dates(fields, filed, registered, expires, [priority.filed for priority in priorities])
         if not expires and PHASE[State(state)] is Phase.PROTECTED:
-            self._notes["a registered right without an expiry date counts as renewed until today"] = None
-        owners, country = self.owners.read([part for _, part in parts], known_owners)
-        if owners[1:]:
-            self._notes["co-owners get equal shares"] = None
-        licences = tuple(dict.fromkeys(self._licences(parts)))
-        words = cells.text_in("words", own.get("words", ""))
-        names = (*owners, *(one.licensee for one in licences), *(one.pledgee for one in pledges))
-        if len(names) > MOST_PARTIES or len(words) + sum(map(len, names)) > LONGEST_RECORD:
-            why = f"the right has more than {MOST_PARTIES} parties or {LONGEST_RECORD:,} characters"
-            raise InvalidField("owner", owners[0], why, "shorten it")
-        territory = AND.join(part["territory"] for _, part in parts if "territory" in part)
+            self._note("a registered right without an expiry date counts as renewed until today")
+
+        owners, country = self.owners.read([part for _, part in parts], fallback_owners)
+        if len(owners) > 1:
+            self._note("co-owners get equal shares")
+        licences = tuple(dict.fromkeys(self._read_licences(parts)))
+        words = cells.text_in("words", fields.get("words", ""))
+        parties = (*owners, *(licence.licensee for licence in licences), *(pledge.pledgee for pledge in pledges))
+        if len(parties) > MOST_PARTIES or len(words) + sum(map(len, parties)) > LONGEST_RECORD:
+            reason = f"the right has more than {MOST_PARTIES} parties or {LONGEST_RECORD:,} characters"
+            raise InvalidField("owner", owners[0], reason, "shorten it")
+
+        classes = self._read_classes(parts) if kind is Kind.TRADE_MARK else ()
+        territory_text = AND.join(part["territory"] for _, part in parts if "territory" in part)
+        territory = cells.offices_in("territory", territory_text) if territory_text else ()
         return ParsedRight(
-            record.first.file, record.first.row, kind.value, record.number, registration, words, word,
-            state, filed, days.get("published"), registered, expires, owners, country,
-            self._classes(parts) if kind is Kind.TRADE_MARK else (),
-            cells.offices_in("territory", territory) if territory else (), licences,
+            main_row.file, main_row.row, kind.value, record.number, registration, words, status, state,
+            filed, published, registered, expires, owners, country, classes, territory, licences,
             priorities, basic_marks, pledges, fee_due,
         )  # fmt: skip
 
-    def _grant_of_design(self, fields: Fields, published: date | None) -> date | None:
-        """Where the term runs from the grant, the publication of a design patent is nearer to that than the filing."""
-        is_needed = self._law.kinds[Kind.DESIGN].term_from is TermStart.REGISTRATION and not self._hints.old_reading
-        if not (is_needed and published and published <= self._today and publications.kind_shown(fields, self._office)):
+    def _determine_state(
+        self, fields: Fields, row_fields: Fields, kind: Kind, dates: Days, registered: date | None, registration: str
+    ) -> str:
+        """Determine a right's state from its status, its dates and its kind code. Raises InvalidField.
+
+        `fields` are those of the whole record, and `row_fields` those of its main row, where the kind code is read.
+        """
+        status = fields.get("status", "")
+        filed = dates.get("filed")
+        expires = dates.get("expires")
+        is_stateless = self._look_up_status(status) == NO_STATE
+        if is_stateless:
+            state = state_for(kind, self._choose_default_state(registered, expires))
+        else:
+            state = state_for(kind, self._interpret_status(fields, kind, registered, expires, registration))
+
+        has_status = bool(status) and not is_stateless
+        has_standard_state = "state" in fields and not is_stateless
+        is_undocumented_grant = state in GRANTED and not (registered or registration)
+        if not has_status and not has_standard_state and not self._hints.old_reading:
+            has_facts = filed or registered or expires or registration or publications.code_of(row_fields)
+            if status and not (has_facts or self._hints.status):
+                raise InvalidField("status", status, "nothing says whether the right is granted", "say 'status: STATE'")
+            state = self._infer_state(state, row_fields, kind, registered, is_granted=bool(expires or registration))
+        elif is_undocumented_grant and self._is_live_application(status, kind, row_fields):
+            state = state_for(kind, publications.APPLICATION)
+        elif state in PENDING and not self._hints.old_reading:
+            self._check_pending(status, kind, row_fields, has_grant_date=registered not in {None, filed})
+
+        if dates.get("ended") and not has_status and not is_ended(state):
+            state = state_for(kind, self._infer_ended_state(state, fields["ended"], dates, registration))
+        return state
+
+    def _estimate_design_grant(self, fields: Fields, published: date | None) -> date | None:
+        """Return a design patent's publication date as its date of grant, or None if that does not apply.
+
+        Where the term runs from the grant, the publication is nearer to that than the filing is.
+        """
+        if self._law.kinds[Kind.DESIGN].term_from is not TermStart.REGISTRATION or self._hints.old_reading:
             return None
-        self._notes["a design patent without a date of grant counts as granted on the day of its publication"] = None
+        if not published or published > self._today or not publications.kind_shown(fields, self._office):
+            return None
+        self._note("a design patent without a date of grant counts as granted on the day of its publication")
         return published
 
-    def _is_live_application(self, word: str, kind: Kind, fields: Fields) -> bool:
-        """Search tools call an application live too, but active only once it is granted."""
-        if (
-            kind is Kind.TRADE_MARK
-            or _folded(word) not in {"live", "alive"}
-            or self._meaning(word)
-            or self._tells_pending
-            or self._has_unread_grants
-        ):
+    def _is_live_application(self, status: str, kind: Kind, fields: Fields) -> bool:
+        """Return whether the status `live` means a published application, and note it if so.
+
+        Search tools call an application live too, but call it active only once it is granted.
+        """
+        if kind is Kind.TRADE_MARK or self._hints.old_reading or _cached_normalise(status) not in {"live", "alive"}:
             return False
-        code = max(map(publications.code_of, (fields, {"number": fields.get("number", "")})))
-        if (
-            publications.state_shown(code, publications.office_of(fields) or self._office) != publications.APPLICATION
-            or self._hints.old_reading
-        ):
+        if self._look_up_status(status) or self._uses_word_pending or self._has_unread_grants:
             return False
-        self._notes[f"'{word}' is read as published with the kind code of an application"] = None
+
+        code = max(publications.code_of(fields), publications.code_of({"number": fields.get("number", "")}))
+        office = publications.office_of(fields) or self._office
+        if publications.state_shown(code, office) != publications.APPLICATION:
+            return False
+        self._note(f"'{status}' is read as published with the kind code of an application")
         return True
 
     def _has_run_out(self, state: str, kind: Kind, published: date | None) -> bool:
-        """A patent is filed before it is published, so that day can show that its longest term is over."""
+        """Return whether the longest term has passed since publication, and note it if so.
+
+        A patent is filed before it is published, so it must have expired by then.
+        """
         law = self._law.kinds[kind]
         if kind not in {Kind.PATENT, Kind.UTILITY_MODEL} or state not in GRANTED or self._hints.old_reading:
             return False
-        if not (
-            published
-            and law.is_known
-            and published < self._today
-            and law.term_over(published, law.most or law.term) < self._today
-        ):
+        if not published or not law.is_known or published >= self._today:
             return False
-        self._notes[
-            "whatever 'status' says, a right has ended if its longest term has passed since its publication"
-        ] = None
+        if law.term_over(published, law.most or law.term) >= self._today:
+            return False
+        self._note("whatever 'status' says, a right has ended if its longest term has passed since its publication")
         return True
 
-    def _check_pending(self, word: str, kind: Kind, fields: Fields, *, has_date: bool) -> None:
-        """Raises InvalidField for an application that has the kind code of a grant, or is one only by `statuses`."""
+    def _check_pending(self, status: str, kind: Kind, fields: Fields, *, has_grant_date: bool) -> None:
+        """Raise InvalidField if the status makes a right an application, but its kind code or a date shows a grant.
+
+        The date counts only if the status has that meaning solely from the user's `statuses`.
+        """
         if kind is Kind.TRADE_MARK:
             return
-        code, office = publications.code_of(fields), publications.office_of(fields) or self._office
-        is_mapped = self._meaning(word) and not state_of(word, self._words_of, kind)
-        shown = self._meaning_of_code(code, office) or publications.state_shown(code, office)
-        if has_date and is_mapped:
-            sign, otherwise = "a date of grant", "'ignore' that date"
-        elif shown in GRANTED and word and (is_mapped or office not in publications.B_IS_NO_GRANT):
-            sign, otherwise = f"the kind code {code}", f"give {code} that meaning"
+        code = publications.code_of(fields)
+        office = publications.office_of(fields) or self._office
+        is_user_defined = self._look_up_status(status) and not state_of(status, self._status_office, kind)
+        code_state = self._look_up_code(code, office) or publications.state_shown(code, office)
+
+        if has_grant_date and is_user_defined:
+            evidence = "a date of grant"
+            alternative = "'ignore' that date"
+        elif code_state in GRANTED and status and (is_user_defined or office not in publications.B_IS_NO_GRANT):
+            evidence = f"the kind code {code}"
+            alternative = f"give {code} that meaning"
         else:
             return
-        remedy = f"say 'statuses: {{{quote_for_scenario(word)}: {NO_STATE}}}' if the grant counts, or else {otherwise}"
-        raise InvalidField("status", word, f"this makes it an application, but it has {sign}", remedy)
+        mapping = f"{{{quote_for_scenario(status)}: {NO_STATE}}}"
+        remedy = f"say 'statuses: {mapping}' if the grant counts, or else {alternative}"
+        raise InvalidField("status", status, f"this makes it an application, but it has {evidence}", remedy)
 
-    def _meaning(self, word: str) -> str | None:
-        """What `statuses` says of a word. A spreadsheet may have given a code a decimal."""
-        plain = word.removesuffix(",0").removesuffix(".0")
-        return self._mapped.get(_folded(word) or word) or self._mapped.get(_folded(plain))
+    def _look_up_status(self, status: str) -> str | None:
+        """Return the state that the user's `statuses` gives to a word, or None."""
+        if state := self._user_statuses.get(_cached_normalise(status) or status):
+            return state
+        return self._user_statuses.get(_cached_normalise(_strip_decimal(status)))
 
-    def _meaning_of_code(self, code: str, office: str) -> str | None:
-        return code and (self._meaning(f"{office} {code}") or self._meaning(code))
+    def _look_up_code(self, code: str, office: str) -> str | None:
+        """Return the state that the user's `statuses` gives to a kind code, with or without its office."""
+        return code and (self._look_up_status(f"{office} {code}") or self._look_up_status(code))
 
-    def _without_status(self, registered: date | None, expires: date | None) -> str:
+    def _choose_default_state(self, registered: date | None, expires: date | None) -> str:
         return self._hints.status or ("registered" if registered or expires else "filed")
 
-    def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
-        """The state of a record without a status. Its date of grant and its kind code count before `status`."""
-        code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
-        office = publications.office_of(fields) or self._office
-        # A last letter of the number may be no kind code, but counts as one if `statuses` names it.
-        letter = publications.code_of({"publication": fields.get("number", "")}) if kind is not Kind.TRADE_MARK else ""
-        mapped = self._meaning_of_code(code or letter, office)
-        if registered and mapped in PENDING:
-            self._notes[f"a date of grant counts before what 'statuses' says of the kind code {code or letter}"] = None
-        elif mapped and mapped != NO_STATE:
-            return state_for(kind, mapped)
-        shown = publications.state_shown(code, office)
-        sign = f"the kind code {code}"
-        may_lack_date = not is_granted and publications.may_be_undated_grant(code, office)
-        if code in {"E", "U"} and not (self._hints.status or "expires" in self._fields):
-            may_lack_date = not is_granted
-        is_open = not self._hints.status and (may_lack_date or self._fields.isdisjoint(("expires", "registered")))
-        if registered or (not shown and self._hints.status and "number" in fields and registration_number(fields)):
-            shown, sign = publications.GRANT, "a date or number of grant"
-        elif not shown and not is_granted and self._tells_grants and not may_lack_date:
-            shown, sign = "filed", "no date or number of grant"
-        elif not shown and (is_open or (code == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
-            if not (code := code or letter):
-                raise InvalidField("status", "", "nothing says whether the right is granted", "say 'status: STATE'")
-            code = code if office == self._office else f"{office} {code}"
-            why = "this kind code may be that of an application or of a grant"
-            raise InvalidField("status", code, why, f"say 'statuses: {{{code}: STATE}}'")
-        if not shown and (code[:1] == "A" or may_lack_date) and self._hints.status:
-            self._notes[f"the kind code {code} can be that of an application or of a grant, so 'status' counts"] = None
-        if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
-            return state
-        if self._hints.status:
-            said = f"a right with {sign} is {state_for(kind, shown)}, despite 'status: {self._hints.status}'"
-            self._notes[f"{said}; 'ignore' that column if it misleads"] = None
-        return state_for(kind, shown)
+    def _infer_state(
+        self, default_state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool
+    ) -> str:
+        """Infer the state of a record without a status. Its date of grant and kind code overrule the default state.
 
-    def _after_end(self, state: str, text: str, days: Days, registration: str) -> str:
-        """The state of a right that has the date of an end and no status. Raises InvalidField if it was revived."""
-        ended, registered, expires = days["ended"] or date.max, days.get("registered"), days.get("expires")
+        `is_granted` says that it has an expiry date or a registration number. Raises InvalidField if nothing decides.
+        """
+        code = ""
+        number_suffix = ""  # may be no kind code, but counts as one if the user's `statuses` names it
+        if kind is not Kind.TRADE_MARK:
+            code = publications.code_of(fields)
+            number_suffix = publications.code_of({"publication": fields.get("number", "")})
+        possible_code = code or number_suffix
+        office = publications.office_of(fields) or self._office
+
+        user_state = self._look_up_code(possible_code, office)
+        if registered and user_state in PENDING:
+            self._note(f"a date of grant counts before what 'statuses' says of the kind code {possible_code}")
+        elif user_state and user_state != NO_STATE:
+            return state_for(kind, user_state)
+
+        user_default = self._hints.status
+        may_be_undated_grant = not is_granted and self._may_lack_grant_date(code, office)
+        state = publications.state_shown(code, office)
+        evidence = f"the kind code {code}"
+        if registered or (not state and user_default and "number" in fields and registration_number(fields)):
+            state = publications.GRANT
+            evidence = "a date or number of grant"
+        elif not state and not is_granted and self._files_show_grants and not may_be_undated_grant:
+            state = "filed"
+            evidence = "no date or number of grant"
+
+        if not state:
+            dates_cannot_decide = may_be_undated_grant or self._mapped_fields.isdisjoint(("expires", "registered"))
+            is_doubtful_grant = code == "A" and not is_granted and PHASE[State(default_state)] is Phase.PROTECTED
+            if (dates_cannot_decide and not user_default) or is_doubtful_grant:
+                raise self._build_unknown_grant_fault(possible_code, office)
+            if user_default and (code.startswith("A") or may_be_undated_grant):
+                self._note(f"the kind code {code} can be that of an application or of a grant, so 'status' counts")
+            return default_state
+
+        if is_ended(default_state) or PHASE[State(state)] is PHASE[State(default_state)]:
+            return default_state
+        if user_default:
+            message = f"a right with {evidence} is {state_for(kind, state)}, despite 'status: {user_default}'"
+            self._note(f"{message}; 'ignore' that column if it misleads")
+        return state_for(kind, state)
+
+    def _may_lack_grant_date(self, code: str, office: str) -> bool:
+        """Return whether a document with this kind code may be a grant, although the file gives no date for it."""
+        if code in {"E", "U"} and not (self._hints.status or "expires" in self._mapped_fields):
+            return True
+        return publications.may_be_undated_grant(code, office)
+
+    def _build_unknown_grant_fault(self, code: str, office: str) -> InvalidField:
+        if not code:
+            return InvalidField("status", "", "nothing says whether the right is granted", "say 'status: STATE'")
+        if office != self._office:
+            code = f"{office} {code}"
+        reason = "this kind code may be that of an application or of a grant"
+        return InvalidField("status", code, reason, f"say 'statuses: {{{code}: STATE}}'")
+
+    def _infer_ended_state(self, state: str, ended_text: str, dates: Days, registration: str) -> str:
+        """Infer the state of a right with an end date and no status. Raises InvalidField if it was granted later."""
+        ended = dates["ended"] or date.max
+        registered = dates.get("registered")
+        expires = dates.get("expires")
         if self._hints.old_reading or (registered and registered > ended):
             remedy = "write its status, or say 'status: expired' if every right without one has ended"
-            raise InvalidField("ended", text, "the right has ended, but no status says how", remedy)
+            raise InvalidField("ended", ended_text, "the right has ended, but no status says how", remedy)
         if ended > self._today:
             return state
-        self._notes["a right with the date of an end and no status is withdrawn, cancelled or expired"] = None
+
+        self._note("a right with the date of an end and no status is withdrawn, cancelled or expired")
         if PHASE[State(state)] is not Phase.PROTECTED and not registration:
             return "withdrawn"
         return "cancelled" if expires and expires > ended else "expired"
 
-    def _extended(self, text: str, dates: DateReader, kind: Kind, days: Days) -> date | None:
-        """The last day with the extension, which is that day or a length of time. None if it adds nothing."""
-        expires = days.get("expires")
-        if not (length := _LENGTH.fullmatch(text)):
-            with suppress(InvalidField):
-                if not (day := dates.read("extension", text)) or day >= (expires or day):
-                    return day
-            if not expires:
-                remedy = "write it like 2026-01-31, 700 days, 18 months or 5 years"
-                raise InvalidField("extension", text, "this is no last day and no length of time", remedy)
-            self._notes["the expiry date counts where the extension is neither a later day nor a length"] = None
-            return None
-        law, filed, registered = self._law.kinds[kind], days.get("filed"), days.get("registered")
-        start = registered if law.term_from is TermStart.REGISTRATION else filed
-        if not start or not law.is_known:
-            self._notes["an extension is left out, because the term or its start is unknown"] = None
-            return None
-        law = law.for_right(filed or start, registered or start)
-        end = law.term_over(start, law.most or law.term) - timedelta(law.counts_last_day)
-        if expires and abs(expires - end).days > 1:
-            self._notes["an expiry date that is not the end of the longest term counts before an extension"] = None
-            return None
-        unit = (length[2] or self._extension_unit).lower()
-        self._notes[f"a right with an extension expires so many {unit}s after its longest term"] = None
-        return add_term(end, Term(**{f"{unit}s": int(length[1])}))
+    def _apply_extension(self, text: str, date_reader: DateReader, kind: Kind, dates: Days) -> date | None:
+        """Return the last day of the extended term, or None if the extension is left out.
 
-    def _kind(self, own: Fields) -> Kind:
-        office = cells.country_in(own.get("office", ""))
+        `text` is that day, or a length of time to add to the longest term.
+        """
+        expires = dates.get("expires")
+        length = _LENGTH.fullmatch(text)
+        if not length:
+            return self._read_extended_expiry(text, date_reader, expires)
+
+        law = self._law.kinds[kind]
+        filed = dates.get("filed")
+        registered = dates.get("registered")
+        term_start = registered if law.term_from is TermStart.REGISTRATION else filed
+        if not term_start or not law.is_known:
+            self._note("an extension is left out, because the term or its start is unknown")
+            return None
+
+        law = law.for_right(filed or term_start, registered or term_start)
+        last_day = law.term_over(term_start, law.most or law.term) - timedelta(law.counts_last_day)
+        if expires and abs(expires - last_day).days > 1:
+            self._note("an expiry date that is not the end of the longest term counts before an extension")
+            return None
+
+        unit = (length[2] or self._extension_unit).lower()
+        self._note(f"a right with an extension expires so many {unit}s after its longest term")
+        return add_term(last_day, Term(**{f"{unit}s": int(length[1])}))
+
+    def _read_extended_expiry(self, text: str, date_reader: DateReader, expires: date | None) -> date | None:
+        """Read an extension that is written as a date. Return None if it is blank, or if the expiry date prevails."""
+        with suppress(InvalidField):
+            day = date_reader.read("extension", text)
+            if not day or not expires or day >= expires:
+                return day
+
+        if not expires:
+            remedy = "write it like 2026-01-31, 700 days, 18 months or 5 years"
+            raise InvalidField("extension", text, "this is no last day and no length of time", remedy)
+        self._note("the expiry date counts where the extension is neither a later day nor a length")
+        return None
+
+    def _read_kind(self, fields: Fields) -> Kind:
+        """Return the kind of right. Raises InvalidField if it is unknown or unsupported, or the record is foreign."""
+        office = cells.country_in(fields.get("office", ""))
         if self._office and office not in {"", self._office} and not self._office.startswith("Q"):
-            why = f"the record is from another register than that of {self._office}"
+            reason = f"the record is from another register than that of {self._office}"
             remedy = f"give the file to that office too, or say 'ignore: {quote_for_scenario(self._office_column)}'"
-            raise InvalidField("office", own["office"], why, remedy)
-        word = own.get("kind") or self._hints.kind or Kind.TRADE_MARK.value
-        kind = _kind_of(word)
+            raise InvalidField("office", fields["office"], reason, remedy)
+
+        word = fields.get("kind") or self._hints.kind or Kind.TRADE_MARK.value
+        kind = _cached_kind_of(word)
         if kind is None:
-            remedy = f"say 'kinds: {{{quote_for_scenario(word)}: KIND}}' with {format_short_list(kind.value for kind in Kind)}"
+            choices = format_short_list(choice.value for choice in Kind)
+            remedy = f"say 'kinds: {{{quote_for_scenario(word)}: KIND}}' with {choices}"
             raise InvalidField("kind", word, "kind unknown", remedy)
         if self._law.refusal_of(kind):
-            why = f"ipchain has no law of {self._office or 'the office'} for this kind of right"
-            raise InvalidField("kind", word, why, "take the row away")
+            reason = f"ipchain has no law of {self._office or 'the office'} for this kind of right"
+            raise InvalidField("kind", word, reason, "take the row away")
         return kind
 
-    def _state(self, own: Fields, kind: Kind, registered: date | None, expires: date | None, registration: str) -> str:
-        word = own.get("status", "")
-        if "state" in own:  # from the code list of a standard
-            return self._mapped.get(_folded(word)) or own["state"]
-        if not word and (self._hints.status or "status" not in self._fields):
-            return self._without_status(registered, expires)
-        key = (word, own.get("office", ""), kind)
-        if key not in self._states:
-            plain = word.removesuffix(",0").removesuffix(".0")
-            office = cells.country_in(key[1]) or self._words_of
-            mapped = self._meaning(word)
-            state, usual = mapped or state_of(plain, office, kind), state_of(plain, kind=kind)
-            self._states[key] = state
-            if not mapped and state != usual and not plain.isdecimal() and office != self._office:
-                self._notes[f"'{truncate(word)}' is read as {state}, as in the files of {office}"] = None
-        if self._states[key] and (word != NOT_IN_FORCE or word in self._mapped):
-            return self._states[key]
-        tells_registration = not self._fields.isdisjoint(("registered", "registration_number"))
-        if is_dead(word) and tells_registration and not (registered or registration or expires):
-            self._notes[f"'{word}' is read as withdrawn without a date or number of registration"] = None
-            return "withdrawn"
-        if is_dead(word):
-            self._notes["a right that is not in force counts as expired, or as cancelled before its expiry date"] = None
+    def _interpret_status(
+        self, fields: Fields, kind: Kind, registered: date | None, expires: date | None, registration: str
+    ) -> str:
+        """Return the state that a record's status means. Raises InvalidField if that is unknown.
+
+        For a word that says only `live` or `dead`, the dates and the registration number decide.
+        """
+        status = fields.get("status", "")
+        if "state" in fields:  # from the code list of a standard
+            return self._user_statuses.get(_cached_normalise(status)) or fields["state"]
+        if not status and (self._hints.status or "status" not in self._mapped_fields):
+            return self._choose_default_state(registered, expires)
+        state = self._find_known_state(status, fields.get("office", ""), kind)
+        if state and (status != NOT_IN_FORCE or status in self._user_statuses):
+            return state
+
+        has_registration = bool(registered or registration)
+        has_registration_column = not self._mapped_fields.isdisjoint(("registered", "registration_number"))
+        if is_dead(status):
+            if has_registration_column and not has_registration and not expires:
+                self._note(f"'{status}' is read as withdrawn without a date or number of registration")
+                return "withdrawn"
+            self._note("a right that is not in force counts as expired, or as cancelled before its expiry date")
             return "cancelled" if expires and expires > self._today else "expired"
-        if is_live(word) and (registered or registration or tells_registration):
-            self._notes[f"'{word}' is read as registered with a date or number of registration, else as filed"] = None
-            return "registered" if registered or registration else "filed"
-        if is_live(word) and (expires or kind is Kind.PATENT or self._tells_pending):
-            self._notes[f"'{word}' is read as registered"] = None
-            return "registered"
-        if is_live(word) and self._hints.status and not (is_ended(self._hints.status) or self._hints.old_reading):
-            return self._hints.status
-        if not word:
+
+        if is_live(status):
+            if has_registration or has_registration_column:
+                self._note(f"'{status}' is read as registered with a date or number of registration, else as filed")
+                return "registered" if has_registration else "filed"
+            if expires or kind is Kind.PATENT or self._uses_word_pending:
+                self._note(f"'{status}' is read as registered")
+                return "registered"
+            if self._hints.status and not (is_ended(self._hints.status) or self._hints.old_reading):
+                return self._hints.status
+
+        if not status:
             remedy = "write it, or say 'status: registered' for all such records, or 'filed' for those without a grant"
-            raise InvalidField("status", word, "the record has no status", remedy)
-        why = "this status fits several states, or none" if has_no_equal(word) or is_live(word) else "status unknown"
-        raise InvalidField("status", word, why, f"say what it means: 'statuses: {{{quote_for_scenario(word)}: STATE}}'")
+            raise InvalidField("status", status, "the record has no status", remedy)
+        is_ambiguous = has_no_equal(status) or is_live(status)
+        reason = "this status fits several states, or none" if is_ambiguous else "status unknown"
+        remedy = f"say what it means: 'statuses: {{{quote_for_scenario(status)}: STATE}}'"
+        raise InvalidField("status", status, reason, remedy)
+
+    def _find_known_state(self, status: str, office_text: str, kind: Kind) -> str:
+        """Look a status up in the user's `statuses`, then in the office's usage. Return an empty string if unknown."""
+        key = (status, office_text, kind)
+        if key not in self._state_cache:
+            word = _strip_decimal(status)
+            office = cells.country_in(office_text) or self._status_office
+            user_state = self._look_up_status(status)
+            state = user_state or state_of(word, office, kind)
+            self._state_cache[key] = state
+            is_unusual = not user_state and state != state_of(word, kind=kind)
+            if is_unusual and not word.isdecimal() and office != self._office:
+                self._note(f"'{truncate(status)}' is read as {state}, as in the files of {office}")
+        return self._state_cache[key]
 
     def _check_dates(
         self,
-        own: Fields,
+        fields: Fields,
         filed: date | None,
         registered: date | None,
         expires: date | None,
-        priorities: Sequence[object],
+        priority_dates: Sequence[object],
     ) -> None:
-        """Some offices register a right as of its priority."""
+        """Raise InvalidField for a filing or registration in the future, and for a date before the filing.
+
+        A priority date may precede the filing, because some offices register a right as of its priority.
+        """
         for name, day in (("filed", filed), ("registered", registered)):
             if day and day > self._today:
-                why = f"this is after {self._today}, the day of the import"
-                raise InvalidField(name, own[name], why, f"correct it, or say 'calendar: {day}'")
+                reason = f"this is after {self._today}, the day of the import"
+                raise InvalidField(name, fields[name], reason, f"correct it, or say 'calendar: {day}'")
         for name, day in (("registered", registered), ("expires", expires)):
-            if day and filed and day < filed and day not in priorities:
-                raise InvalidField(
-                    name, own.get(name, str(day)), "this is before the filing", "correct one of the dates"
-                )
+            if day and filed and day < filed and day not in priority_dates:
+                text = fields.get(name, str(day))
+                raise InvalidField(name, text, "this is before the filing", "correct one of the dates")
 
-    def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:
-        is_us = self._words_of == "US" and not self._hints.old_reading
-        found = [
-            cells.classes_in(_US_CLASSES.sub("", text) if is_us else text, is_padded=self._pads_classes)
-            for _, part in parts
-            if (text := part.get("classes")) is not None and _folded(part.get("class_system", "nice")) in _NICE
-        ]
-        return found[0] if len(found) == 1 else tuple(sorted(set().union(*found)))
+    def _read_classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:
+        """Read the Nice classes from all parts of a record. Classes of other systems are left out."""
+        is_us_register = self._status_office == "US" and not self._hints.old_reading
+        class_lists = []
+        for _, part in parts:
+            if "classes" in part and _cached_normalise(part.get("class_system", "nice")) in _NICE:
+                text = _US_CLASSES.sub("", part["classes"]) if is_us_register else part["classes"]
+                class_lists.append(cells.classes_in(text, is_padded=self._has_padded_classes))
+        if len(class_lists) == 1:
+            return class_lists[0]
+        return tuple(sorted(set().union(*class_lists)))
 
-    def _licences(self, parts: Sequence[tuple[str, Fields]]) -> Iterator[Licence]:
+    def _read_licences(self, parts: Sequence[tuple[str, Fields]]) -> Iterator[Licence]:
+        """Yield a licence for each licensee whose licence is in force. Raises InvalidField."""
         for file, part in parts:
-            text = part.get("owner", "") if _folded(part.get("role", "")) == "licensee" else part.get("licensee")
-            if text is None and self._has_licences and _speaks_of_a_licence(part):
-                text = ""
-            if text is None or (text and cells.is_blank(text)):
+            is_licensee_row = _cached_normalise(part.get("role", "")) == "licensee"
+            licensees = part.get("owner", "") if is_licensee_row else part.get("licensee")
+            if licensees is None and self._has_licences and _has_licence_details(part):
+                licensees = ""  # a licence without a licensee, which is refused below
+            if licensees is None or (licensees and cells.is_blank(licensees)):
                 continue
             if not cells.licence_in_force(part.get("licence_status", "")):
-                self._notes["a licence that has ended is left out"] = None
+                self._note("a licence that has ended is left out")
                 continue
-            if _folded(part.get("licence_event", "licence")) not in {"licence", "license"}:
-                why = "this record may change or end a licence"
-                raise InvalidField("licensee", part["licence_event"], why, "export the licences that are in force")
-            if not text:
-                raise InvalidField("licensee", text, "the licence names no licensee", "write the licensee")
+
+            if _cached_normalise(part.get("licence_event", "licence")) not in {"licence", "license"}:
+                reason = "this record may change or end a licence"
+                raise InvalidField("licensee", part["licence_event"], reason, "export the licences that are in force")
+            if not licensees:
+                raise InvalidField("licensee", licensees, "the licence names no licensee", "write the licensee")
             if "exclusive" not in part:
-                self._notes["a licence that does not say so is not exclusive"] = None
-            start, end = (self._dates[file].read(name, part.get(name, "")) for name in DATES[5:])
+                self._note("a licence that does not say so is not exclusive")
+            start, end = (self._date_readers[file].read(name, part.get(name, "")) for name in _LICENCE_DATES)
             if start and end and end < start:
                 raise InvalidField("licence_end", part["licence_end"], "this is before its start", "correct the dates")
+
             exclusive = cells.exclusive_in(part.get("exclusive", "no"))
             territory = cells.offices_in("licence_territory", part.get("licence_territory", ""))
             classes = cells.classes_in(part.get("licence_classes", ""))
-            for name in filter(str.strip, text.split(AND)):
+            for name in filter(str.strip, licensees.split(AND)):
                 yield Licence(cells.text_in("licensee", name.strip()), exclusive, start, end, territory, classes)
 
 
-_folded: Final = lru_cache(maxsize=256)(normalise_words)
-_kind_of: Final = lru_cache(maxsize=256)(kind_of)
-_OWN: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *DATES[:5]))
+_cached_normalise: Final = lru_cache(maxsize=256)(normalise_words)
+_cached_kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_SINGLE_VALUED_FIELDS: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *_RIGHT_DATES))
 
 
-def _merged(right: ParsedRight, notice: ParsedRight) -> ParsedRight:
-    """The right with what a further notice adds. Raises InvalidField if the two disagree."""
+def _detect_status_office(sheets: Sequence[Sheet], status_words: set[str]) -> str:
+    """Detect whose status words the files use, from their column names or statuses. Empty if nothing shows it."""
+    for sheet in sheets:
+        for column in sheet.columns:
+            if office := _OFFICE_BY_COLUMN.get(normalise_words(column)):
+                return office
+    return "AU" if status_words >= {"protected", "accepted", "published"} else ""
+
+
+def _build_date_reader(sheet: Sheet, hints: Hints, today: date) -> DateReader:
+    """Build a sheet's date reader, with the order of day and month that is stated or that its dates prove."""
+    date_fields = set(sheet.columns.values()).intersection(MAY_BE_DATES)
+    parts = (part for row in sheet.rows for part in (row.fields, *row.more))
+    texts = {part[name] for part in parts for name in date_fields if name in part}
+    stated_order = hints.dates or sheet.date_order
+    order = stated_order or order_shown(texts)
+    return DateReader(order, today, is_stated=bool(stated_order), old_reading=hints.old_reading)
+
+
+def _strip_decimal(status: str) -> str:
+    """Remove the decimal that a spreadsheet may have added to a status code."""
+    return status.removesuffix(",0").removesuffix(".0")
+
+
+def _merge_notice(right: ParsedRight, notice: ParsedRight) -> ParsedRight:
+    """Fill the gaps of a right from a further notice about it. Raises InvalidField if the two disagree."""
     for name in _MUST_AGREE:
-        one, other = getattr(right, name), getattr(notice, name)
-        if one and other and (set(one) != set(other) if name == "owners" else one != other):
-            why = f"row {notice.row} differs in '{name}', and no date shows which is newer"
-            remedy = "name that date as 'published' in 'columns', or keep only the record that counts"
-            raise InvalidField("number", right.number, why, remedy)
-        right = replace(right, **{name: one or other})
+        value = getattr(right, name)
+        notice_value = getattr(notice, name)
+        if value and notice_value:
+            agree = set(value) == set(notice_value) if name == "owners" else value == notice_value
+            if not agree:
+                reason = f"row {notice.row} differs in '{name}', and no date shows which is newer"
+                remedy = "name that date as 'published' in 'columns', or keep only the record that counts"
+                raise InvalidField("number", right.number, reason, remedy)
+        right = replace(right, **{name: value or notice_value})
     return right
 
 
 def _parts(record: Gathered) -> list[tuple[str, Fields]]:
-    """The rows and elements of a record that still count, each with its file."""
+    """List the rows and elements of a record that are still current, each with its file.
+
+    The main row is always included, but without its owner, classes and licensee if it is not current.
+    """
     parts = []
     for row in record.rows:
         if row.fault:
@@ -763,32 +973,33 @@ def _is_current(fields: Fields) -> bool:
     return is_current
 
 
-def _own_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields, dict[str, str]]:
-    """The fields that a right has once, and the file of each."""
-    own: Fields = {}
-    files: dict[str, str] = {}
-    described: dict[str, set[str]] = {}
+def _collect_single_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields, dict[str, str]]:
+    """Collect the fields that a right has only once, and the file of each. Raises InvalidField if parts conflict."""
+    fields: Fields = {}
+    file_by_field: dict[str, str] = {}
+    words_by_type: dict[str, set[str]] = {}
     for file, part in parts:
         for name in part:
-            if name not in _OWN:
+            if name not in _SINGLE_VALUED_FIELDS:
                 continue
             if name == "words" and "words_type" in part:
-                described.setdefault(_folded(part["words_type"]), set()).add(part[name])
-            elif own.setdefault(name, part[name]) != part[name] and name != "kind":
-                raise _given_twice(name, (own[name], part[name]), file)
-            files[name] = file
-    words = next((described[kind] for kind in _WORD_TYPES if kind in described), None)
+                words_by_type.setdefault(_cached_normalise(part["words_type"]), set()).add(part[name])
+            elif fields.setdefault(name, part[name]) != part[name] and name != "kind":
+                raise _build_conflict_fault(name, (fields[name], part[name]), file)
+            file_by_field[name] = file
+
+    words = next((words_by_type[word_type] for word_type in _WORD_TYPES if word_type in words_by_type), None)
     if words:
         if len(words) > 1:
-            raise _given_twice("words", sorted(words), files["words"])
-        own["words"] = words.pop()
-    return own, files
+            raise _build_conflict_fault("words", sorted(words), file_by_field["words"])
+        fields["words"] = words.pop()
+    return fields, file_by_field
 
 
-def _given_twice(name: str, texts: Sequence[str], file: str) -> InvalidField:
+def _build_conflict_fault(name: str, texts: Sequence[str], file: str) -> InvalidField:
     return InvalidField(name, " / ".join(texts), f"{file} has several values for this number", "leave one of its rows")
 
 
-def _speaks_of_a_licence(part: Fields) -> bool:
-    has_dates = not all(cells.is_blank(part.get(name, "")) for name in DATES[5:])
+def _has_licence_details(part: Fields) -> bool:
+    has_dates = not all(cells.is_blank(part.get(name, "")) for name in _LICENCE_DATES)
     return has_dates or ("exclusive" in part and bool(cells.yes_or_no(part["exclusive"])))

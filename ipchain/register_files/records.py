@@ -1,4 +1,8 @@
-"""The values that pass between the readers of a register, and their limits."""
+"""The data types and size limits that the readers of register files share.
+
+Files are read into `Sheet`s of `Row`s of text, guided by the user's `Hints`. Each record then becomes a `ParsedRight`
+or a `Refusal`.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -14,18 +18,18 @@ from ipchain.rights.lifecycle import State
 from ipchain.structs import reads_old_pickles
 
 MOST_BYTES: Final = 384 << 20
-"""All files of one register together, unpacked. A mark takes up to 2 KB in ST.96."""
+"""For all files of one register together, unpacked. A mark takes up to 2 KB in ST.96."""
 MOST_FILES: Final = 100_000
 MOST_TABLES: Final = 200
 MOST_PARTIES: Final = 50
 MOST_RECORDS: Final = 200_000
 MOST_ROWS: Final = 1_000_000
 MOST_CELLS: Final = 16_000_000
-"""Rows and cells of all tables together."""
+"""The limits on rows and cells apply to all tables together."""
 MOST_VALUES: Final = 100
-"""So many different values of a column are kept, to show them and to see what it holds."""
+"""How many distinct values of a column are kept as samples, to show to the user and to guess the column's field."""
 
-_JSON: Final = (".json", ".jsonl", ".ndjson")
+_JSON_SUFFIXES: Final = (".json", ".jsonl", ".ndjson")
 DATA_SUFFIXES: Final = (
     ".csv",
     ".tsv",
@@ -39,7 +43,7 @@ DATA_SUFFIXES: Final = (
     ".ods",
     ".zip",
     ".gz",
-    *_JSON,
+    *_JSON_SUFFIXES,
 )
 
 FIELDS: Final[Mapping[str, str]] = {
@@ -74,11 +78,11 @@ FIELDS: Final[Mapping[str, str]] = {
     "extension": "the days by which the term is extended, or its extended last day",
     "first_name": "stands before the name of an owner",
 }
-"""The fields that a column can be, with their meanings."""
+"""The fields that a column can be mapped to, with their meanings."""
 
 STATES: Final = tuple(state.value for state in State if state is not State.NONE)
 NO_STATE: Final = "none"
-"""The meaning of a status that says nothing of the state, such as a gazette's code for a sale."""
+"""The meaning of a status that says nothing about the state, such as a gazette's code for an assignment."""
 
 DAY_FIRST: Final = "day-first"
 MONTH_FIRST: Final = "month-first"
@@ -94,70 +98,81 @@ OLD_READING: Final = (
 )
 
 AND: Final = "\x1f"
-"""Stands between the values of a field that has several."""
+"""Separates the values of a field that has several."""
 
-REFUSE, TAKE = "refuse", "take"
+REFUSE: Final = "refuse"
+TAKE: Final = "take"
+"""The values of `Hints.unclear_owners`."""
 
 Names = tuple[str, ...]
 File = tuple[str, bytes]
+"""The name and the content of a file."""
 Fields = dict[str, str]
-"""The texts of one row or element, by the name of the field (`FIELDS`). Empty ones are left out."""
+"""The texts of one row or element, by field name (see `FIELDS`). Empty ones are left out."""
 
 
 class UnreadableRegister(UsageError):
-    """No record can be read. The message names the file and the cause, `remedy` what to do."""
+    """The register as a whole cannot be read. `message` names the file and the cause, and `remedy` what to do."""
 
     def __init__(self, message: str, remedy: str, further: tuple[str, ...] = ()) -> None:
         super().__init__(f"{message}; {remedy}")
         self.__notes__ = list(further)
-        self.message, self.remedy, self.further = message, remedy, further
+        self.message = message
+        self.remedy = remedy
+        self.further = further
 
 
 class InvalidField(Exception):
-    """A value that cannot be read, or has two meanings. It refuses its record."""
+    """A value of the field `name` that is unreadable or ambiguous. Its record is refused."""
 
     def __init__(self, name: str, value: str, why: str, remedy: str) -> None:
         super().__init__(name, value, why, remedy)
-        self.name, self.value, self.why, self.remedy = name, value, why, remedy
+        self.name = name
+        self.value = value
+        self.why = why
+        self.remedy = remedy
 
-    def at(self, place: str) -> "InvalidField":
-        """The same fault, said to be in another row of the record."""
-        return InvalidField(self.name, self.value, f"{place}: {self.why}", self.remedy)
+    def at(self, location: str) -> "InvalidField":
+        """Return a copy whose reason names the row in which the fault lies."""
+        return InvalidField(self.name, self.value, f"{location}: {self.why}", self.remedy)
 
 
 @reads_old_pickles
 @dataclass(frozen=True, slots=True)
 class Hints:
-    """What the user says about the files. `owner`, `status` and `kind` count for records that have none."""
+    """The user's instructions for reading the files. `owner`, `status` and `kind` apply where a record has none."""
 
     columns: tuple[tuple[str, str], ...] = ()
-    """(field, its column or path)."""
+    """Pairs of a field and its column or path."""
     ignore: tuple[str, ...] = ()
     statuses: tuple[tuple[str, str], ...] = ()
-    """(the office's word, state)."""
+    """Pairs of an office's status word and the state that it means."""
     dates: str = ""
+    """`DAY_FIRST` or `MONTH_FIRST`."""
     encoding: str = ""
     owner: str = ""
     status: str = ""
     kind: str = ""
     old_reading: bool = False
-    """Read as version 0.2 did, with its misreadings, so that its runs repeat."""
+    """Read as version 0.2 did, including its mistakes, so that its runs stay reproducible."""
     records: str = ""
+    """In XML or JSON: the path of the element that holds one record."""
     kinds: tuple[tuple[str, str], ...] = ()
+    """Pairs of a word, or a number prefix that ends in `*`, and the kind of right that it means."""
     owner_separator: str = ""
     """The text between the owners in one cell, or `none`."""
     owner_address: bool | None = None
     """Whether an address follows each owner's name."""
     owners: tuple[tuple[str, Names], ...] = ()
-    """(a text of the files, the owners that it means)."""
+    """Pairs of a text in the files and the owners that it means."""
     unclear_owners: str = ""
-    """`REFUSE` or `TAKE`, for a record whose owners can be read in two ways."""
+    """`REFUSE` or `TAKE`, for a record whose owners are ambiguous."""
 
 
 class Row(Struct, gc=False):
     """One row of a table, or one record of an XML file with its parties, classes and licences in `more`.
 
-    `row` counts as a spreadsheet does; in XML, records count from 1. `fault` refuses the record.
+    `row` is the row number as a spreadsheet shows it; in XML, records count from 1. A `fault` refuses the record.
     """
 
     file: str
@@ -166,11 +181,14 @@ class Row(Struct, gc=False):
     more: tuple[Fields, ...] = ()
     fault: InvalidField | None = None
     headings: tuple[str, ...] = ()
-    """The names of the sheet, lists or sections in which the record stands, the outermost first."""
+    """The names of the worksheet, lists or sections that contain the record, the outermost first."""
 
 
 class Sheet(Struct):
-    """The rows of one table, or the records of one XML file. `columns` has the field of each used column."""
+    """The rows of one table, or the records of XML or JSON files. `columns` has the field of each column that is read.
+
+    In XML and JSON, for which `is_xml` is set, the name of a column is its path.
+    """
 
     name: str
     columns: dict[str, str]
@@ -181,35 +199,38 @@ class Sheet(Struct):
     """The order of day and month that the header states."""
     notes: list[str] = []
     values: dict[str, list[str]] = {}
-    """The first different values of each column."""
+    """The first distinct values of each column, as samples."""
     records: str = ""
+    """In JSON and non-standard XML: the path of the element that holds one record."""
     guessed: tuple[tuple[str, str], ...] = ()
+    """The (field, path) pairs that were guessed."""
     met: dict[str, list[str]] = {}
-    """Of a nested file: the path of its records, the paths that were guessed, and the places that each path fits."""
+    """For each mapped or guessed path, the columns with values that it matches."""
     gaps: set[str] = set()
     """The columns that some records leave empty."""
     found: set[str] = set()
-    """The paths that have found a value."""
+    """The mapped or guessed paths that yielded a value."""
     counts: dict[str, int] = {}
-    """How many values each place has in all."""
+    """The total number of values in each column."""
     repeating: set[str] = set()
-    """The places at which one record has different values. In a table, its rows are those with its number."""
+    """The columns in which one record has different values. In a table, a record is all rows with one number."""
     selectors: list[str] = []
-    """The places that tell the items of one list apart, such as `names/name/@lang`."""
+    """The paths that distinguish the items of a list, such as `names/name/@lang`."""
     is_standard: bool = False
     conflicting_owners: list[str] = []
-    """Columns with different owners, whose names do not say whether they add up."""
+    """Columns with different owners, whose names do not say whether these are co-owners."""
 
     @property
     def is_table(self) -> bool:
-        """True also for JSON or XML whose records are found by a path and have all their fields at the top."""
+        """Whether the sheet is a table, or JSON or XML whose records are flat and were found by a path."""
         return not self.is_xml or bool(self.records and "/" not in "".join(self.columns))
 
 
 class ImportIssue(NamedTuple):
-    """One thing for the user to settle. `guess` is the field with its place, if only one is likely.
+    """A problem for the user to resolve: its message (`said`) and its `remedy`.
 
-    A `topic` is asked once. A point that `stops` nothing is a note, or stands below those that do.
+    `guess` has (field, column) pairs, if only one choice is likely. Each `topic` is raised once. An issue whose `stops`
+    is False becomes a note, or is listed below those that stop the import.
     """
 
     said: str
@@ -218,14 +239,14 @@ class ImportIssue(NamedTuple):
     topic: str = ""
     stops: bool = True
     likely: Hints | None = None
-    """The likely answer about the owners' separator or address."""
+    """The likely hints about the owners' separator or address."""
 
     def __str__(self) -> str:
         return f"{self.said}; {self.remedy}"
 
 
 class Licence(Struct, frozen=True, gc=False):
-    """A licence on record. An empty `territory` is that of the right, and so are empty `classes`."""
+    """A recorded licence. If `territory` or `classes` is empty, the licence covers those of the right."""
 
     licensee: str
     exclusive: bool
@@ -236,7 +257,7 @@ class Licence(Struct, frozen=True, gc=False):
 
 
 class Pledge(Struct, frozen=True, gc=False):
-    """A security on record. Empty `classes` are those of the right."""
+    """A recorded security interest. If `classes` is empty, it covers those of the right."""
 
     pledgee: str
     entered: date | None
@@ -278,7 +299,7 @@ class ParsedRight(Struct, frozen=True, gc=False):
 
 
 class Refusal(Struct, frozen=True):
-    """A record that is not taken. `number` is empty if it cannot be read."""
+    """A record that is not imported, and why. `number` is empty if it cannot be read."""
 
     file: str
     row: int
@@ -293,7 +314,7 @@ class Refusal(Struct, frozen=True):
 
 
 class Repeat(Struct, frozen=True):
-    """A record that says what an earlier one said."""
+    """A record that is skipped because it duplicates, or is superseded by, the one in `repeats_row`."""
 
     file: str
     row: int
@@ -301,12 +322,16 @@ class Repeat(Struct, frozen=True):
 
 
 def is_data_file(name: str) -> bool:
-    """True for the path of a table, an XML file or an archive that is neither hidden nor a program's lock file."""
+    """Return whether a path has the suffix of a register file, and is neither hidden nor a program's lock file."""
     return name.lower().endswith(DATA_SUFFIXES) and not re.search(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)", name)
 
 
 def data_files(names: Iterable[str]) -> tuple[str, ...]:
-    """The files of a folder or archive that are read, in order. JSON beside tables or XML usually describes them."""
-    found = sorted(filter(is_data_file, names))
-    others = [name for name in found if not name.lower().endswith(_JSON)]
-    return tuple(found if all(re.search("(?i)readme|licen[cs]e.txt|json", name) for name in others) else others)
+    """Select the files of a folder or archive to read, in sorted order.
+
+    JSON files beside tables or XML are left out, because they usually only describe those.
+    """
+    candidates = sorted(filter(is_data_file, names))
+    non_json = [name for name in candidates if not name.lower().endswith(_JSON_SUFFIXES)]
+    is_json_export = all(re.search("(?i)readme|licen[cs]e.txt|json", name) for name in non_json)
+    return tuple(candidates if is_json_export else non_json)

@@ -1,13 +1,14 @@
-"""Write registers as WIPO ST.96 V6.0: one file for each office and kind of right.
+"""Export registers as WIPO ST.96 V6.0: one XML file for each office and kind of right.
 
-Marks are a `TrademarkTransaction`, designs a `DesignTransaction`, and patents and utility models are
-`PatentLegalStatusData`, with events of ST.27. A right without a number has its name in that place.
+Marks become a `TrademarkTransaction`, designs a `DesignTransaction`, and patents and utility models
+`PatentLegalStatusData` with ST.27 events. A right without a number is given its name as the number.
 """
 
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from itertools import chain
 from typing import Final, NamedTuple
 
 from ipchain.register_files.cells import number_key
@@ -31,13 +32,13 @@ NOT_CARRIED: Final[Mapping[str, str]] = {
     "characters": "control characters in words and names",
     "kind": "geographical indications and plant varieties",
 }
-"""What a right may have that ST.96 has no place for."""
+"""The facts about a right that ST.96 cannot express, each with its description for the user."""
 NEVER_CARRIED: Final = "entries and their proofs, recorded uses, documents, and designations without an answer"
 
 _NAMESPACES: Final = {"com": "Common", "tmk": "Trademark", "dgn": "Design", "pat": "Patent"}
 _VERSION: Final = ' com:st96Version="V6_0"'
 _NOT_XML: Final = re.compile("[\0-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
-_INVENTED: Final = re.compile("Q[M-Y]|X[A-MO-TWYZ]|AA|ZZ")
+_INVENTED_OFFICE: Final = re.compile("Q[M-Y]|X[A-MO-TWYZ]|AA|ZZ")
 
 _MARK_STATUS: Final = {
     "filed": "Application Filed", "published": "Application published", "opposed": "Opposition pending",
@@ -45,13 +46,13 @@ _MARK_STATUS: Final = {
     "refused": "Application refused", "withdrawn": "Application withdrawn", "cancelled": "Registration cancelled",
     "surrendered": "Registration surrendered", "expired": "Expired", "challenged": "Invalidity proceeding pending",
 }  # fmt: skip
-"""The schema lists no word for an expired mark, but allows any. It has none for a challenge on an unknown ground."""
+"""The schema allows any status, but lists none for an expired mark or for a challenge on an unknown ground."""
 _CHALLENGED_MARK_STATUS: Final = {
     "invalidity": "Invalidity proceeding pending",
     "non-use": "Revocation proceeding pending",
     "opposition": "Opposition pending",
 }
-"""By ground. Of several challenges, the first in this table counts."""
+"""By the ground of the challenge. Of several challenges, the first in this table counts."""
 _DESIGN_STATUS: Final = {
     "filed": "Filed", "registered": "Registered", "in-grace": "Registered", "rejected": "Rejected",
     "withdrawn": "Withdrawn", "invalidated": "Cancelled", "expired": "Expired",
@@ -63,11 +64,11 @@ _LAST_EVENT: Final = {
     "examination": ("A", 1, 2, "D10"), "pre-grant-challenge": ("A", 2, 3, "E10"),
     "post-grant-challenge": ("A", 4, 5, "L10"), "discontinued": ("N", 2, 6, "B10"), "ceased": ("N", 4, 6, "H10"),
 }  # fmt: skip
-"""For the states that neither filing nor grant leads to: state, stage before, stage after, and key event of ST.27."""
+"""The ST.27 codes for states that follow from neither filing nor grant: state, previous stage, new stage, key event."""
 
 
 class St96File(NamedTuple):
-    """A file with its name, and the number of rights in it."""
+    """One exported file, with the number of rights in it."""
 
     name: str
     content: bytes
@@ -75,336 +76,395 @@ class St96File(NamedTuple):
 
 
 class St96Export(NamedTuple):
-    """`not_carried` counts the rights by the keys of `NOT_CARRIED`."""
+    """The exported files. `not_carried` counts the rights that lost a fact, by the keys of `NOT_CARRIED`."""
 
     files: tuple[St96File, ...]
     not_carried: Counter[str]
 
 
 def as_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> St96Export:
-    """The files of these registers as of a day. `names` has the parties whose name is not their id."""
+    """Export the rights as of the day `on`. `names` has the name of each party whose name is not its id."""
     registers: dict[tuple[str, str], list[Extract]] = {}
-    for one in extracts:
-        registers.setdefault((one.office, one.kind), []).append(one)
-    files, left_out = [], Counter[str]()
+    for extract in extracts:
+        registers.setdefault((extract.office, extract.kind), []).append(extract)
+
+    files = []
+    losses: Counter[str] = Counter()
     for (office, kind), rights in sorted(registers.items()):
-        left_out.update(code for one in rights for code in not_carried(one, names))
-        if kind in _DOCUMENTS:
-            pieces = _DOCUMENTS[kind](_Writer(on, names), list(zip(rights, numbers_of(rights), strict=True)))
-            head = f'<?xml version="1.0" encoding="UTF-8"?>\n<!-- {office} on {on}; simulated, no legal effect -->\n'
-            content = b"".join(piece.encode() for group in ((head,), pieces) for piece in group)
-            files.append(St96File(f"{office}-{kind}.xml", content, len(rights)))
-    return St96Export(tuple(files), left_out)
+        losses.update(code for extract in rights for code in not_carried(extract, names))
+        if kind not in _WRITE_BY_KIND:
+            continue
+        numbered_rights = list(zip(rights, numbers_of(rights), strict=True))
+        header = f'<?xml version="1.0" encoding="UTF-8"?>\n<!-- {office} on {on}; simulated, no legal effect -->\n'
+        body = _WRITE_BY_KIND[kind](_Writer(on, names), numbered_rights)
+        content = b"".join(piece.encode() for piece in chain((header,), body))
+        files.append(St96File(f"{office}-{kind}.xml", content, len(rights)))
+    return St96Export(tuple(files), losses)
 
 
-def not_carried(one: Extract, names: Mapping[str, str]) -> set[str]:
-    """The keys of `NOT_CARRIED` that apply to this right."""
-    sole_owner = one.owners[0][0] if len(one.owners) == 1 else None
-    parties = (*(owner[0] for owner in one.owners), *(licence.licensee for licence, _ in one.licences))
-    offices = (one.office, *(earlier.office for earlier in (one.priority, one.basic_mark) if earlier))
-    applies = {
-        "shares": len({owner[1:] for owner in one.owners}) > 1,
-        "licensor": any(licence.licensor != sole_owner for licence, _ in one.licences),
-        "design-state": one.kind == "design" and one.state in _NEAREST_DESIGN_STATUS,
-        "unknown-ground": (one.kind, one.state) == ("trade-mark", "challenged") and not _challenged_status(one),
-        "invented-office": any(map(_INVENTED.fullmatch, offices)),
-        "characters": any(map(_NOT_XML.search, (one.words, *(names.get(party, party) for party in parties)))),
-        "kind": one.kind not in _DOCUMENTS,
+def not_carried(extract: Extract, names: Mapping[str, str]) -> set[str]:
+    """Return the keys of `NOT_CARRIED` that apply to this right."""
+    owners = [owner for owner, _, _ in extract.owners]
+    sole_owner = owners[0] if len(owners) == 1 else None
+    parties = (*owners, *(licence.licensee for licence, _ in extract.licences))
+    texts = (extract.words, *(names.get(party, party) for party in parties))
+    offices = (extract.office, *(earlier.office for earlier in (extract.priority, extract.basic_mark) if earlier))
+    shares = {owner[1:] for owner in extract.owners}
+    is_challenged_mark = (extract.kind, extract.state) == ("trade-mark", "challenged")
+
+    is_lost_by_code = {
+        "shares": len(shares) > 1,
+        "licensor": any(licence.licensor != sole_owner for licence, _ in extract.licences),
+        "design-state": extract.kind == "design" and extract.state in _NEAREST_DESIGN_STATUS,
+        "unknown-ground": is_challenged_mark and not _find_challenged_status(extract),
+        "invented-office": any(map(_INVENTED_OFFICE.fullmatch, offices)),
+        "characters": any(map(_NOT_XML.search, texts)),
+        "kind": extract.kind not in _WRITE_BY_KIND,
     }
-    sorts = (interest.sort for interest in one.interests if interest.sort != "pledge")
-    return {*one.remarks, *sorts, *(code for code, is_so in applies.items() if is_so)}
+    lost_interests = (interest.sort for interest in extract.interests if interest.sort != "pledge")
+    return {*extract.remarks, *lost_interests, *(code for code, is_lost in is_lost_by_code.items() if is_lost)}
 
 
 def numbers_of(rights: Sequence[Extract]) -> Iterator[str]:
-    """The number of each right of one file. A name that reads like another's number gets a further digit."""
-    taken = {number_key(one.number) for one in rights if one.number}
-    for one in rights:
-        number, further = one.number or one.right, 1
-        while not one.number and number_key(number) in taken:
-            further += 1
-            number = f"{one.right}.{further}"
-        taken.add(number_key(number))
+    """Yield the number of each right in one file. A name that would collide with another number gets a suffix."""
+    used_keys = {number_key(extract.number) for extract in rights if extract.number}
+    for extract in rights:
+        number = extract.number or extract.right
+        suffix = 1
+        while not extract.number and number_key(number) in used_keys:
+            suffix += 1
+            number = f"{extract.right}.{suffix}"
+        used_keys.add(number_key(number))
         yield number
 
 
 def _leaf(tag: str, value: object) -> str:
-    """An element with a text; nothing for None or an empty text."""
+    """Format an element with escaped text. None or an empty string gives no element."""
     if value is None or value == "":
         return ""
     text = str(value).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
-    return f"<{tag}>{text if text.isprintable() else _NOT_XML.sub(' ', text).replace(chr(13), '&#13;')}</{tag}>"
+    if not text.isprintable():
+        text = _NOT_XML.sub(" ", text).replace("\r", "&#13;")
+    return f"<{tag}>{text}</{tag}>"
 
 
-def _in(path: str, *contents: str, attributes: str = "") -> str:
-    """The contents in the elements of a path, the innermost with the attributes; nothing without contents."""
+def _nest(path: str, *contents: str, attributes: str = "") -> str:
+    """Wrap the contents in the elements of a path, with the attributes on the innermost. No contents give nothing."""
     text = "".join(contents)
-    for tag in reversed(path.split("/")) if text else ():
-        text, attributes = f"<{tag}{attributes}>{text}</{tag}>", ""
+    if not text:
+        return ""
+    for tag in reversed(path.split("/")):
+        text = f"<{tag}{attributes}>{text}</{tag}>"
+        attributes = ""
     return text
 
 
-def _office(tag: str, code: str) -> str:
-    return _leaf(tag, UNKNOWN_OFFICE if _INVENTED.fullmatch(code) else code)
+def _format_office(tag: str, code: str) -> str:
+    return _leaf(tag, UNKNOWN_OFFICE if _INVENTED_OFFICE.fullmatch(code) else code)
 
 
-def _number(number: str, tag: str = "com:ApplicationNumber") -> str:
-    return _in(tag, _leaf("com:ApplicationNumberText", number))
+def _format_number(number: str, tag: str = "com:ApplicationNumber") -> str:
+    return _nest(tag, _leaf("com:ApplicationNumberText", number))
 
 
-def _root(tag: str, attributes: str = "") -> str:
-    spaces = (
-        f' xmlns:{key}="http://www.wipo.int/standards/XMLSchema/ST96/{_NAMESPACES[key]}"' for key in ("com", tag[:3])
+def _open_root(tag: str, attributes: str = "") -> str:
+    namespaces = "".join(
+        f' xmlns:{prefix}="http://www.wipo.int/standards/XMLSchema/ST96/{_NAMESPACES[prefix]}"'
+        for prefix in ("com", tag[:3])
     )
-    return f"<{tag}{''.join(spaces)}{attributes}{_VERSION}>\n"
+    return f"<{tag}{namespaces}{attributes}{_VERSION}>\n"
 
 
-def _body(space: str, category: str, bag: str, items: Iterable[str], identifier: int = 1) -> Iterator[str]:
-    """One body of a transaction, with a line for each item."""
-    body = f"{space}:{_NAMESPACES[space]}TransactionBody"
+def _format_body(prefix: str, category: str, bag: str, items: Iterable[str], identifier: int = 1) -> Iterator[str]:
+    """Yield one body of a transaction, with a line for each item. `prefix` is that of the XML namespace."""
+    body = f"{prefix}:{_NAMESPACES[prefix]}TransactionBody"
+    bag_attributes = _VERSION if bag == "dgn:DesignApplicationBag" else ""
     yield (
-        f"<{body}{_VERSION}><{space}:TransactionContentBag{_VERSION}>{_leaf('com:TransactionIdentifier', identifier)}"
+        f"<{body}{_VERSION}><{prefix}:TransactionContentBag{_VERSION}>{_leaf('com:TransactionIdentifier', identifier)}"
         f"{_leaf('com:TransactionCategory', category)}{_leaf('com:TransactionSubCode', 'Normal')}"
-        f"<{space}:TransactionData{_VERSION}><{bag}{_VERSION * (bag == 'dgn:DesignApplicationBag')}>\n"
+        f"<{prefix}:TransactionData{_VERSION}><{bag}{bag_attributes}>\n"
     )
     yield from (f"{item}\n" for item in items)
-    yield f"</{bag}></{space}:TransactionData></{space}:TransactionContentBag></{body}>\n"
+    yield f"</{bag}></{prefix}:TransactionData></{prefix}:TransactionContentBag></{body}>\n"
 
 
-_Numbered = Sequence[tuple[Extract, str]]
+_NumberedRights = Sequence[tuple[Extract, str]]
 
 
 class _Writer:
-    """Writes elements in the order of the schema."""
+    """Formats the rights of one file, with the elements in the order that the schema requires."""
 
-    def __init__(self, on: date, names: Mapping[str, str]) -> None:
-        self._on, self._names = on, names
+    def __init__(self, export_day: date, names: Mapping[str, str]) -> None:
+        self._export_day = export_day
+        self._names = names
 
-    def marks(self, rights: _Numbered) -> Iterator[str]:
-        yield _root("tmk:TrademarkTransaction")
-        yield from _body("tmk", "Trademark list", "tmk:TrademarkBag", (self._mark(*one) for one in rights))
+    def write_marks(self, rights: _NumberedRights) -> Iterator[str]:
+        yield _open_root("tmk:TrademarkTransaction")
+        marks = (self._format_mark(extract, number) for extract, number in rights)
+        yield from _format_body("tmk", "Trademark list", "tmk:TrademarkBag", marks)
         yield "</tmk:TrademarkTransaction>\n"
 
-    def designs(self, rights: _Numbered) -> Iterator[str]:
-        yield _root("dgn:DesignTransaction")
-        yield from _body("dgn", "Design list", "dgn:DesignApplicationBag", (self._design(*one) for one in rights))
-        records = [record for one, number in rights for record in self._records("dgn", one, number)]
-        if records:
-            yield from _body("dgn", "Record licence", "dgn:DesignRecordBag", records, 2)
+    def write_designs(self, rights: _NumberedRights) -> Iterator[str]:
+        yield _open_root("dgn:DesignTransaction")
+        designs = (self._format_design(extract, number) for extract, number in rights)
+        yield from _format_body("dgn", "Design list", "dgn:DesignApplicationBag", designs)
+        recordals = [
+            element for extract, number in rights for element in self._format_recordals("dgn", extract, number)
+        ]
+        if recordals:
+            yield from _format_body("dgn", "Record licence", "dgn:DesignRecordBag", recordals, 2)
         yield "</dgn:DesignTransaction>\n"
 
-    def patents(self, rights: _Numbered) -> Iterator[str]:
-        yield _root("pat:PatentLegalStatusData", f' com:creationDate="{self._on}"')
-        yield from (f"{self._patent(*one)}\n" for one in rights)
+    def write_patents(self, rights: _NumberedRights) -> Iterator[str]:
+        yield _open_root("pat:PatentLegalStatusData", f' com:creationDate="{self._export_day}"')
+        yield from (f"{self._format_patent(extract, number)}\n" for extract, number in rights)
         yield "</pat:PatentLegalStatusData>\n"
 
-    def _mark(self, one: Extract, number: str) -> str:
-        words = (_leaf(f"tmk:Mark{sort}VerbalElementText", one.words) for sort in ("", "Significant"))
+    def _format_mark(self, extract: Extract, number: str) -> str:
+        words = (_leaf(f"tmk:Mark{variant}VerbalElementText", extract.words) for variant in ("", "Significant"))
         classes = (
-            _in("tmk:GoodsServicesClassification", _NICE, _leaf("tmk:ClassNumber", nice)) for nice in one.classes
+            _nest("tmk:GoodsServicesClassification", _NICE, _leaf("tmk:ClassNumber", nice_class))
+            for nice_class in extract.classes
         )
-        published = _leaf("com:PublicationDate", one.published_on)
-        status, since = _challenged_status(one) or (_MARK_STATUS[one.state], one.since)
-        return _in(
+        goods = _nest(
+            "tmk:GoodsServicesBag/tmk:GoodsServices",
+            _nest("tmk:GoodsServicesClassificationBag", *classes),
+            _nest("tmk:ClassDescriptionBag", *map(_format_class_description, extract.classes)),
+        )
+        status, status_date = _find_challenged_status(extract) or (_MARK_STATUS[extract.state], extract.since)
+        ended_on = extract.since if extract.phase is Phase.ENDED else None
+        basic_mark = _format_basic_mark(extract.basic_mark) if extract.basic_mark else ""
+        return _nest(
             "tmk:Trademark",
-            _office("com:RegistrationOfficeCode", one.office),
-            _number(number),
-            _leaf("com:ApplicationDate", one.filed_on),
-            _leaf("com:RegistrationDate", one.registered_on),
-            _leaf("com:ApplicantFileReference", one.right if one.number else number),
-            _leaf("com:ExpiryDate", one.last_day),
-            _leaf("tmk:TerminationDate", one.since if one.phase is Phase.ENDED else None),
+            _format_office("com:RegistrationOfficeCode", extract.office),
+            _format_number(number),
+            _leaf("com:ApplicationDate", extract.filed_on),
+            _leaf("com:RegistrationDate", extract.registered_on),
+            _format_file_reference(extract, number),
+            _leaf("com:ExpiryDate", extract.last_day),
+            _leaf("tmk:TerminationDate", ended_on),
             _leaf("tmk:MarkCurrentStatusCode", status),
-            _leaf("tmk:MarkCurrentStatusDate", since),
-            _basic_mark(one.basic_mark) if one.basic_mark else "",
-            _in("tmk:MarkRepresentation/tmk:MarkReproduction/tmk:WordMarkSpecification", *words),
-            _in(
-                "tmk:GoodsServicesBag/tmk:GoodsServices",
-                _in("tmk:GoodsServicesClassificationBag", *classes),
-                _in("tmk:ClassDescriptionBag", *map(_class_description, one.classes)),
-            ),
-            _priority("tmk", one),
-            published and _in("tmk:PublicationBag/tmk:Publication", _GAZETTE, published),
-            self._owners("tmk:Applicant", one),
-            _in("tmk:MarkRecordBag", *self._records("tmk", one, number)),
+            _leaf("tmk:MarkCurrentStatusDate", status_date),
+            basic_mark,
+            _nest("tmk:MarkRepresentation/tmk:MarkReproduction/tmk:WordMarkSpecification", *words),
+            goods,
+            _format_priority("tmk", extract),
+            _format_publication("tmk", extract),
+            self._format_owners("tmk:Applicant", extract),
+            _nest("tmk:MarkRecordBag", *self._format_recordals("tmk", extract, number)),
         )
 
-    def _design(self, one: Extract, number: str) -> str:
-        owners, published = self._owners("dgn:Applicant", one), _leaf("com:PublicationDate", one.published_on)
-        office = _office("com:IPOfficeCode", one.office)
-        design = _in(
+    def _format_design(self, extract: Extract, number: str) -> str:
+        owners = self._format_owners("dgn:Applicant", extract)
+        status = _DESIGN_STATUS.get(extract.state) or _NEAREST_DESIGN_STATUS[extract.state]
+        office = _format_office("com:IPOfficeCode", extract.office)
+        design = _nest(
             "dgn:DesignBag/dgn:Design",
             _leaf("dgn:DesignIdentifier", number),
-            _leaf("com:RegistrationDate", one.registered_on),
-            _leaf("dgn:DesignTitleText", one.words),
-            _leaf("com:ExpiryDate", one.last_day),
-            _leaf(
-                "dgn:DesignCurrentStatusCategory", _DESIGN_STATUS.get(one.state) or _NEAREST_DESIGN_STATUS[one.state]
-            ),
-            _leaf("dgn:DesignCurrentStatusDate", one.since),
+            _leaf("com:RegistrationDate", extract.registered_on),
+            _leaf("dgn:DesignTitleText", extract.words),
+            _leaf("com:ExpiryDate", extract.last_day),
+            _leaf("dgn:DesignCurrentStatusCategory", status),
+            _leaf("dgn:DesignCurrentStatusDate", extract.since),
             # The schema demands a class, and the ledger has none for designs.
-            _in("com:DesignClassificationBag/com:NationalDesignClassificationBag", office, _NO_CLASS),
-            _priority("dgn", one),
-            published and _in("dgn:PublicationBag/dgn:Publication", _GAZETTE, published),
+            _nest("com:DesignClassificationBag/com:NationalDesignClassificationBag", office, _NO_CLASS),
+            _format_priority("dgn", extract),
+            _format_publication("dgn", extract),
             owners,
         )
-        return _in(
+        return _nest(
             "dgn:DesignApplication",
-            _office("com:RegistrationOfficeCode", one.office),
-            _number(number),
-            _leaf("com:ApplicantFileReference", one.right if one.number else number),
+            _format_office("com:RegistrationOfficeCode", extract.office),
+            _format_number(number),
+            _format_file_reference(extract, number),
             design,
             owners,
-            _leaf("com:ApplicationDate", one.filed_on),
+            _leaf("com:ApplicationDate", extract.filed_on),
             attributes=_VERSION,
         )
 
-    def _patent(self, one: Extract, number: str) -> str:
-        claim = one.priority and _in(
-            "pat:PriorityApplicationIdentification",
-            _office("com:IPOfficeCode", one.priority.office),
-            _number(one.priority.number or "unknown"),
-            _leaf("pat:FilingDate", one.priority.filed_on),
-            attributes=' com:sequenceNumber="1"',
-        )
-        filing = _in("pat:ApplicationFilingEventData", claim or "", _leaf("pat:InventionTitle", one.words))
-        codes: tuple[str, int, int, str] = ("A", 0, 1, "A10")
-        events = [_event(codes, one.filed_on, filing)]
-        if one.registered_on:
-            events.append(_event(codes := ("A", 2, 4, "F10"), one.registered_on))
-        if one.state in _LAST_EVENT:
-            events.append(_event(codes := _LAST_EVENT[one.state], one.since))
-        # No event says who owns a right today, so what stands on record is one event of each category on this day.
-        term = _leaf("pat:RenewalDueDate", one.last_day) + _leaf("pat:RenewalBlockedIndicator", _yes(one.is_last_term))
-        for key, data in (
-            ("R00", _in("pat:PartyChangeEventData/pat:NewPartyBag", self._owners("pat:Owner", one))),
-            ("S00", _in("pat:LicensingInformationEventData/pat:LicenceBag", *self._licences("pat", one))),
-            ("U00", _in("pat:PaymentEventData", term) if one.last_day else ""),
-        ):
-            events += [_event((codes[0], codes[2], codes[2], key), self._on, data)] if data else []
-        return _in(
+    def _format_patent(self, extract: Extract, number: str) -> str:
+        return _nest(
             "pat:PatentLegalStatus",
-            _in(
+            _nest(
                 "pat:ApplicationIdentification",
-                _office("com:IPOfficeCode", one.office),
-                _number(number),
-                _leaf("com:ApplicantFileReference", one.right if one.number else number),
-                _leaf("pat:FilingDate", one.filed_on),
+                _format_office("com:IPOfficeCode", extract.office),
+                _format_number(number),
+                _format_file_reference(extract, number),
+                _leaf("pat:FilingDate", extract.filed_on),
             ),
-            _leaf("com:IPRightKindCategory", "Patent for invention" if one.kind == "patent" else "Utility model"),
-            _in("pat:StatusEventDataBag", *events),
+            _leaf("com:IPRightKindCategory", "Patent for invention" if extract.kind == "patent" else "Utility model"),
+            _nest("pat:StatusEventDataBag", *self._format_patent_events(extract)),
         )
 
-    def _owners(self, tag: str, one: Extract) -> str:
-        return _in(f"{tag}Bag", *(self._party(tag, party) for party, _, _ in one.owners))
+    def _format_patent_events(self, extract: Extract) -> list[str]:
+        """Format the ST.27 events: filing, grant, the event behind the present state, and what is on record today."""
+        priority_claim = ""
+        if extract.priority:
+            priority_claim = _nest(
+                "pat:PriorityApplicationIdentification",
+                _format_office("com:IPOfficeCode", extract.priority.office),
+                _format_number(extract.priority.number or "unknown"),
+                _leaf("pat:FilingDate", extract.priority.filed_on),
+                attributes=' com:sequenceNumber="1"',
+            )
+        filing = _nest("pat:ApplicationFilingEventData", priority_claim, _leaf("pat:InventionTitle", extract.words))
 
-    def _party(self, tag: str, party: str) -> str:
-        return _in(f"{tag}/com:Contact/com:Name", _leaf("com:EntityName", self._names.get(party, party)))
+        codes: tuple[str, int, int, str] = ("A", 0, 1, "A10")
+        events = [_format_event(codes, extract.filed_on, filing)]
+        if extract.registered_on:
+            codes = ("A", 2, 4, "F10")
+            events.append(_format_event(codes, extract.registered_on))
+        if extract.state in _LAST_EVENT:
+            codes = _LAST_EVENT[extract.state]
+            events.append(_format_event(codes, extract.since))
 
-    def _records(self, space: str, one: Extract, number: str) -> Iterator[str]:
-        """A record for each licence and pledge of a mark or design."""
-        days = [licence.begins for licence, _ in one.licences]
-        days += (interest.entered_on for interest in one.interests if interest.sort == "pledge")
-        for day, licence in zip(days, self._licences(space, one), strict=True) if days else ():
-            yield _in(
-                f"{space}:{'Mark' if space == 'tmk' else 'Design'}Record/{space}:RecordLicence",
+        # No event states the present owner, so owners, licences and term each become an event on the day of export.
+        state_code, _, stage, _ = codes
+        renewal_due = _leaf("pat:RenewalDueDate", extract.last_day)
+        renewal_blocked = _leaf("pat:RenewalBlockedIndicator", _format_boolean(extract.is_last_term))
+        for key_event, event_data in (
+            ("R00", _nest("pat:PartyChangeEventData/pat:NewPartyBag", self._format_owners("pat:Owner", extract))),
+            ("S00", _nest("pat:LicensingInformationEventData/pat:LicenceBag", *self._format_licences("pat", extract))),
+            ("U00", _nest("pat:PaymentEventData", renewal_due, renewal_blocked) if extract.last_day else ""),
+        ):
+            if event_data:
+                events.append(_format_event((state_code, stage, stage, key_event), self._export_day, event_data))
+        return events
+
+    def _format_owners(self, tag: str, extract: Extract) -> str:
+        return _nest(f"{tag}Bag", *(self._format_party(tag, party) for party, _, _ in extract.owners))
+
+    def _format_party(self, tag: str, party: str) -> str:
+        return _nest(f"{tag}/com:Contact/com:Name", _leaf("com:EntityName", self._names.get(party, party)))
+
+    def _format_recordals(self, prefix: str, extract: Extract, number: str) -> Iterator[str]:
+        """Yield a recordal for each licence and pledge of a mark or design."""
+        days = [licence.begins for licence, _ in extract.licences]
+        days += (interest.entered_on for interest in extract.interests if interest.sort == "pledge")
+        if not days:
+            return
+
+        record_tag = "MarkRecord" if prefix == "tmk" else "DesignRecord"
+        design_id = _nest("dgn:DesignIdentifierBag", _leaf("dgn:DesignIdentifier", number)) if prefix == "dgn" else ""
+        for day, licence_element in zip(days, self._format_licences(prefix, extract), strict=True):
+            yield _nest(
+                f"{prefix}:{record_tag}/{prefix}:RecordLicence",
                 _leaf("com:RecordEffectiveDate", day),
                 _leaf("com:RecordLicenceCategory", "Licence"),
-                _in("dgn:DesignIdentifierBag", _leaf("dgn:DesignIdentifier", number)) if space == "dgn" else "",
-                _in(f"{space}:LicenceBag", licence),
+                design_id,
+                _nest(f"{prefix}:LicenceBag", licence_element),
             )
 
-    def _licences(self, space: str, one: Extract) -> Iterator[str]:
-        """The licences, and then the pledges, which ST.96 has as a category of licence."""
-        for licence, ended_on in one.licences:
-            yield _in(
-                f"{space}:Licence",
+    def _format_licences(self, prefix: str, extract: Extract) -> Iterator[str]:
+        """Yield the licences and then the pledges, which ST.96 treats as a category of licence."""
+        for licence, ended_on in extract.licences:
+            is_sublicence = licence.parent and prefix != "pat"
+            yield _nest(
+                f"{prefix}:Licence",
                 _leaf("com:LicenceIdentifier", licence.number),
                 _leaf("com:LicenceCategory", "Exclusive" if licence.exclusive else "NonExclusive"),
-                _leaf("com:SublicenceIndicator", "true" if licence.parent and space != "pat" else None),
+                _leaf("com:SublicenceIndicator", "true" if is_sublicence else None),
                 _leaf("com:RelatedLicenceIdentifier", licence.parent or None),
-                _goods(space, licence.goods),
+                _goods(prefix, licence.goods),
                 _leaf("com:TerritoryLimitationText", " ".join(licence.territory)),
                 _leaf("com:PeriodLimitationStartDate", licence.begins),
                 _leaf("com:PeriodLimitationEndDate", ended_on or licence.until),
                 _leaf("com:LicenceStatusCategory", "Expired" if ended_on else "Valid"),
-                _in(f"{space}:LicenseeBag", self._party(f"{space}:Licensee", licence.licensee)),
+                _nest(f"{prefix}:LicenseeBag", self._format_party(f"{prefix}:Licensee", licence.licensee)),
             )
-        for pledge in (interest for interest in one.interests if interest.sort == "pledge"):
-            yield _in(
-                f"{space}:Licence",
+        for pledge in (interest for interest in extract.interests if interest.sort == "pledge"):
+            yield _nest(
+                f"{prefix}:Licence",
                 _leaf("com:LicenceCategory", "Security interest"),
-                _goods(space, pledge.goods),
+                _goods(prefix, pledge.goods),
                 _leaf("com:PeriodLimitationStartDate", pledge.entered_on),
-                _in(f"{space}:LicenseeBag", self._party(f"{space}:Licensee", pledge.holder)),
+                _nest(f"{prefix}:LicenseeBag", self._format_party(f"{prefix}:Licensee", pledge.holder)),
             )
 
 
 _NICE: Final = _leaf("tmk:ClassificationKindCode", "Nice")
 _GAZETTE: Final = _leaf("com:PublicationIdentifier", "ledger")
 _NO_CLASS: Final = _leaf("com:NationalDesignClassification", "unknown")
-_DOCUMENTS: Final[Mapping[str, Callable[[_Writer, _Numbered], Iterator[str]]]] = {
-    "trade-mark": _Writer.marks,
-    "design": _Writer.designs,
-    "patent": _Writer.patents,
-    "utility-model": _Writer.patents,
+_WRITE_BY_KIND: Final[Mapping[str, Callable[[_Writer, _NumberedRights], Iterator[str]]]] = {
+    "trade-mark": _Writer.write_marks,
+    "design": _Writer.write_designs,
+    "patent": _Writer.write_patents,
+    "utility-model": _Writer.write_patents,
 }
 
 
-def _yes(value: object) -> str:
+def _format_boolean(value: object) -> str:
     return "true" if value else "false"
 
 
-def _challenged_status(one: Extract) -> tuple[str, date] | None:
-    """The status of a registered mark with a pending challenge, and since when it has it."""
+def _format_file_reference(extract: Extract, number: str) -> str:
+    return _leaf("com:ApplicantFileReference", extract.right if extract.number else number)
+
+
+def _format_publication(prefix: str, extract: Extract) -> str:
+    publication_date = _leaf("com:PublicationDate", extract.published_on)
+    if not publication_date:
+        return ""
+    return _nest(f"{prefix}:PublicationBag/{prefix}:Publication", _GAZETTE, publication_date)
+
+
+def _find_challenged_status(extract: Extract) -> tuple[str, date] | None:
+    """Return the status of a registered mark with a pending challenge, and the day it began. None if there is none."""
     for ground, status in _CHALLENGED_MARK_STATUS.items():
-        days = [day for asked, day in one.challenges if asked == ground]
-        if days and one.phase is Phase.PROTECTED:
+        days = [day for challenge_ground, day in extract.challenges if challenge_ground == ground]
+        if days and extract.phase is Phase.PROTECTED:
             return status, min(days)
     return None
 
 
-def _class_description(nice: int) -> str:
-    """The schema demands a text, and the ledger has no goods and services."""
-    return _in("tmk:ClassDescription", _leaf("tmk:ClassNumber", nice), "<tmk:GoodsServicesDescriptionText/>")
+def _format_class_description(nice_class: int) -> str:
+    """Format a class with an empty description: the schema requires one, but the ledger has no goods and services."""
+    return _nest("tmk:ClassDescription", _leaf("tmk:ClassNumber", nice_class), "<tmk:GoodsServicesDescriptionText/>")
 
 
-def _goods(space: str, classes: Sequence[int]) -> str:
-    """The limits of a licence. Only marks have classes."""
-    if space != "tmk":
-        return _leaf("dgn:LimitationIndicator", "false") if space == "dgn" else ""
-    limited = _in("tmk:LimitationClassDescriptionBag", *map(_class_description, classes))
-    return _leaf("tmk:GoodsServicesLimitationIndicator", _yes(classes)) + (
-        limited
-        and _in("tmk:GoodsServicesLimitation", _leaf("tmk:GoodsServicesLimitationCategory", "List limited to"), limited)
-    )
-
-
-def _priority(space: str, one: Extract) -> str:
-    if one.priority is None:
+def _goods(prefix: str, classes: Sequence[int]) -> str:
+    """Format the limitation of a licence to some classes, which only marks have."""
+    if prefix == "dgn":
+        return _leaf("dgn:LimitationIndicator", "false")
+    if prefix != "tmk":
         return ""
-    return _in(
-        f"{space}:PriorityBag/{space}:Priority",
-        _office("com:PriorityCountryCode", one.priority.office),
-        _number(one.priority.number),
-        _leaf("com:PriorityApplicationFilingDate", one.priority.filed_on),
-        _leaf("tmk:PriorityPartialIndicator", "true") if space == "tmk" and "partial-priority" in one.remarks else "",
+
+    indicator = _leaf("tmk:GoodsServicesLimitationIndicator", _format_boolean(classes))
+    descriptions = _nest("tmk:LimitationClassDescriptionBag", *map(_format_class_description, classes))
+    if not descriptions:
+        return indicator
+    category = _leaf("tmk:GoodsServicesLimitationCategory", "List limited to")
+    return indicator + _nest("tmk:GoodsServicesLimitation", category, descriptions)
+
+
+def _format_priority(prefix: str, extract: Extract) -> str:
+    if extract.priority is None:
+        return ""
+    is_partial = prefix == "tmk" and "partial-priority" in extract.remarks
+    return _nest(
+        f"{prefix}:PriorityBag/{prefix}:Priority",
+        _format_office("com:PriorityCountryCode", extract.priority.office),
+        _format_number(extract.priority.number),
+        _leaf("com:PriorityApplicationFilingDate", extract.priority.filed_on),
+        _leaf("tmk:PriorityPartialIndicator", "true") if is_partial else "",
     )
 
 
-def _basic_mark(basic: Earlier) -> str:
-    return _in(
+def _format_basic_mark(basic: Earlier) -> str:
+    return _nest(
         "tmk:BasicRegistrationApplicationBag/tmk:BasicRegistrationApplication",
-        _office("com:RegistrationOfficeCode", basic.office),
-        _in(
+        _format_office("com:RegistrationOfficeCode", basic.office),
+        _nest(
             "tmk:BasicApplicationBag/tmk:BasicApplication",
-            _number(basic.number, "tmk:BasicApplicationNumber"),
+            _format_number(basic.number, "tmk:BasicApplicationNumber"),
             _leaf("tmk:BasicApplicationDate", basic.filed_on),
         ),
     )
 
 
-def _event(codes: tuple[str, int, int, str], day: date, data: str = "") -> str:
+def _format_event(codes: tuple[str, int, int, str], day: date, event_data: str = "") -> str:
     tags = ("com:StateCode", "com:PreviousStageCode", "com:CurrentStageCode", "pat:KeyEventCode")
     detail = _leaf("pat:DetailedEventCode", f"{codes[3][0]}00")
-    code = _in("pat:StatusEventCode", *map(_leaf, tags, codes), detail)
-    return _in("pat:StatusEventData", code, _leaf("com:EventDate", day), data)
+    code = _nest("pat:StatusEventCode", *map(_leaf, tags, codes), detail)
+    return _nest("pat:StatusEventData", code, _leaf("com:EventDate", day), event_data)

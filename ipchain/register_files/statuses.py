@@ -1,7 +1,7 @@
-"""The state that an office's status word stands for, and the kind that its word for a right stands for.
+"""Map the status words of offices to life-cycle states, and their words for a right to its kind.
 
-States are those of a trade mark; `state_for` gives their names for other kinds. A word that has several meanings, or
-none in the life cycle, is not guessed.
+The states are named as for a trade mark; `state_for` translates them for other kinds. A word that has several meanings,
+or none in the life cycle, is not guessed.
 
 Sources: the data releases of the UK, Australian, French and US offices, and WIPO ST.96. Words in other languages are
 their usual translations.
@@ -19,13 +19,13 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import PHASE, Phase, State
 
 NOT_IN_FORCE: Final = "not in force"
-"""A right has ended, and its file does not say how."""
+"""The status of a right that has ended, where its file does not say how."""
 
 PENDING: Final = frozenset(("filed", "examination", "published"))
 GRANTED: Final = frozenset(("registered", "in-force"))
-"""The states of a right before and after its grant, while nobody attacks it."""
+"""The states of a right before and after its grant, while it is neither opposed nor challenged."""
 
-_WORDS: Final[Mapping[str, str]] = {
+_WORDS_BY_STATE: Final[Mapping[str, str]] = {
     "filed": (
         "application received, application filed, pre-publication, examination, under examination, pending, applied, "
         "déposée, demande déposée, demande non publiée, en examen, solicitada, presentada, en trámite, angemeldet, "
@@ -107,8 +107,8 @@ _WORDS: Final[Mapping[str, str]] = {
         "widerrufen, revocata, revocado, 全部无效, 무효, 취소, 撤銷註冊, 廢止註冊, 處分撤銷"
     ),
 }
-_USUAL: Final = {normalise_words(state): state for state in STATES} | {
-    normalise_words(word): state for state, words in _WORDS.items() for word in words.split(", ")
+_STATE_BY_WORD: Final = {normalise_words(state): state for state in STATES} | {
+    normalise_words(word): state for state, words in _WORDS_BY_STATE.items() for word in words.split(", ")
 }
 
 _US_CODES: Final = {
@@ -125,10 +125,10 @@ _US_CODES: Final = {
     "withdrawn": "402 411 412 416 600-610 612 614 618 622 632 968",
     "cancelled": "400 401 403-406 414 415 417 626 709-714 781-783",
 }
-"""The USPTO's table of trade-mark status codes of 2023-06-20. A code is live or dead here as it is there."""
+"""From the USPTO's table of trade mark status codes of 2023-06-20. A code is live or dead here as it is there."""
 
-_BY_OFFICE: Final[Mapping[str, dict[str, str]]] = {
-    # `published` comes before the examination there, and an application lapses.
+_OFFICE_WORDS: Final[Mapping[str, dict[str, str]]] = {
+    # In Australia, publication comes before examination, and `lapsed` is said of an application.
     "AU": {"published": "filed", "accepted": "published", "lapsed": "withdrawn", "removed": "expired"},
     "US": {
         str(code): state
@@ -137,26 +137,27 @@ _BY_OFFICE: Final[Mapping[str, dict[str, str]]] = {
         for code in range(int(span[:3]), int(span[-3:]) + 1)
     },
 }
-_FOR_PATENTS: Final = dict.fromkeys(("lapsed", "inactive", "ended", "terminated", "dead", "失效"), "expired")
-"""However a patent has ended, it has ceased."""
-_LIVE: Final = frozenset({"live", "active", "alive", "actif", "activo", "ativo", "aktiv", "attivo"})
-_DEAD: Final = frozenset({"dead", "inactive", "ended"})
-_ENDED: Final = _DEAD | frozenset(
+_PATENT_WORDS: Final = dict.fromkeys(("lapsed", "inactive", "ended", "terminated", "dead", "失效"), "expired")
+"""These words suffice for a patent, which has one state (`ceased`) for every way of ending."""
+_LIVE_WORDS: Final = frozenset({"live", "active", "alive", "actif", "activo", "ativo", "aktiv", "attivo"})
+_DEAD_WORDS: Final = frozenset({"dead", "inactive", "ended"})
+_ENDED_WORDS: Final = _DEAD_WORDS | frozenset(
     map(
         normalise_words,
         (NOT_IN_FORCE, "lapsed", "gelöscht", "Marke gelöscht", "прекращен", "не действует", "无效", "商标无效"),
     )
 )
-_STAGES: Final = frozenset({"application", "registration", "出願", "継続"})
-_PARTS: Final = re.compile(
+_STAGE_WORDS: Final = frozenset({"application", "registration", "出願", "継続"})
+_PART_SEPARATOR: Final = re.compile(
     r" [-\u2013]+ |[/:;,()\uff08\uff09]|(?<=[^\x00-\xff])-|(?<=[A-Za-z]{4})-(?=[A-Z])|(?<=[a-z]) (?=[\u4e00-\u9fff])"
 )
-_RESERVATION: Final = re.compile(
+_QUALIFIER: Final = re.compile(
     r"\b(?:partial|partly|in part|class|restor|reviv|reinstat|pending|provisional|grace|possible)"
     r"|^(?!after).*appeal"
 )
+"""Matches a part of a status that puts the end of the right in doubt."""
 
-_WITHOUT_EQUAL: Final = frozenset(
+_AMBIGUOUS_WORDS: Final = frozenset(
     map(
         normalise_words,
         (
@@ -166,7 +167,7 @@ _WITHOUT_EQUAL: Final = frozenset(
     )
 )  # fmt: skip
 
-_KINDS: Final = {normalise_words(kind.value): kind for kind in Kind} | {
+_KIND_BY_WORD: Final = {normalise_words(kind.value): kind for kind in Kind} | {
     normalise_words(word): kind
     for kind, words in {
         Kind.TRADE_MARK: (
@@ -187,65 +188,77 @@ _KINDS: Final = {normalise_words(kind.value): kind for kind in Kind} | {
     for word in words.split(", ")
 }
 
-_OF_PATENTS: Final = {
+_PATENT_STATES: Final = {
     "published": "examination", "opposed": "pre-grant-challenge", "registered": "in-force",
     "challenged": "post-grant-challenge", **dict.fromkeys(("refused", "rejected", "withdrawn"), "discontinued"),
     **dict.fromkeys(("expired", "surrendered", "cancelled", "invalidated"), "ceased"),
 }  # fmt: skip
-_OF_MARKS: Final = {
+_MARK_STATES: Final = {
     "pre-grant-challenge": "opposed", "post-grant-challenge": "challenged", "rejected": "refused", "ceased": "expired",
     "examination": "filed", "in-force": "registered", "discontinued": "withdrawn", "invalidated": "cancelled",
 }  # fmt: skip
-_OF_DESIGNS: Final = {"refused": "rejected", "cancelled": "invalidated"}
+_DESIGN_STATES: Final = {"refused": "rejected", "cancelled": "invalidated"}
 
 
 def state_of(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
-    """The state for a status word of this office; empty if it is unknown.
+    """Return the state that a status word of this office means, or an empty string if it is unknown.
 
-    A status of several parts has the state on which they agree: `Live/Registered`, `Abandoned - no response`. An
-    unknown part can only be the cause of an end, and only if it does not put the end in doubt.
+    A status with several parts (`Live/Registered`, `Abandoned - no response`) has the state on which they agree. An
+    unknown part is accepted only as the cause of an end, and only if it does not put that end in doubt.
     """
-    known = ChainMap(_BY_OFFICE.get(office, {}), _USUAL, _FOR_PATENTS if TABLES[kind] is TABLES[Kind.PATENT] else {})
-    if state := known.get(normalise_words(word)):
+    patent_words = _PATENT_WORDS if TABLES[kind] is TABLES[Kind.PATENT] else {}
+    state_by_word = ChainMap(_OFFICE_WORDS.get(office, {}), _STATE_BY_WORD, patent_words)
+    if state := state_by_word.get(normalise_words(word)):
         return state
-    parts = [part for part in map(normalise_words, _PARTS.split(word[:200])) if part]
-    states = {known[part] for part in parts if part in known and part not in _DEAD}
+
+    states = set()
+    other_parts = []
+    for part in map(normalise_words, _PART_SEPARATOR.split(word[:200])):
+        if not part:
+            continue
+        if part in state_by_word and part not in _DEAD_WORDS:
+            states.add(state_by_word[part])
+        else:
+            other_parts.append(part)
     if len(states) != 1:
         return ""
-    state, others = states.pop(), [part for part in parts if part not in known or part in _DEAD]
+
+    state = states.pop()
     if is_ended(state):
-        return "" if any(part in _LIVE or _RESERVATION.search(part) for part in others) else state
-    return state if all(part in _LIVE or part in _STAGES for part in others) else ""
+        is_in_doubt = any(part in _LIVE_WORDS or _QUALIFIER.search(part) for part in other_parts)
+    else:
+        is_in_doubt = any(part not in _LIVE_WORDS and part not in _STAGE_WORDS for part in other_parts)
+    return "" if is_in_doubt else state
 
 
 def is_live(word: str) -> bool:
-    """True for a word that says that a right has not ended, but not whether it is granted."""
-    return normalise_words(word) in _LIVE
+    """Return whether a word says that a right has not ended, without saying whether it is granted."""
+    return normalise_words(word) in _LIVE_WORDS
 
 
 def is_dead(word: str) -> bool:
-    """True for a word that says that a right has ended, but not how."""
-    return normalise_words(word) in _ENDED
+    """Return whether a word says that a right has ended, without saying how."""
+    return normalise_words(word) in _ENDED_WORDS
 
 
 def is_ended(state: str) -> bool:
-    """True for the name of a state in which a right has ended."""
+    """Return whether this is the name of a state in which a right has ended."""
     return state not in {"", NO_STATE} and PHASE[State(state)] is Phase.ENDED
 
 
 def has_no_equal(word: str) -> bool:
-    """True for a word that offices use, but that fits several states or none."""
-    return normalise_words(word) in _WITHOUT_EQUAL
+    """Return whether this is a word that offices use, but that fits several states or none."""
+    return normalise_words(word) in _AMBIGUOUS_WORDS
 
 
 def kind_of(word: str) -> Kind | None:
-    """The kind of right that the word names."""
-    return _KINDS.get(normalise_words(word))
+    """Return the kind of right that a word names, or None if it is unknown."""
+    return _KIND_BY_WORD.get(normalise_words(word))
 
 
 def state_for(kind: Kind, state: str) -> str:
-    """The name that the life cycle of this kind has for a state."""
+    """Translate a state into the name that it has in the life cycle of this kind of right."""
     if TABLES[kind] is TABLES[Kind.PATENT]:
-        return _OF_PATENTS.get(state, state)
-    state = _OF_MARKS.get(state, state)
-    return _OF_DESIGNS.get(state, state) if kind is Kind.DESIGN else state
+        return _PATENT_STATES.get(state, state)
+    state = _MARK_STATES.get(state, state)
+    return _DESIGN_STATES.get(state, state) if kind is Kind.DESIGN else state
