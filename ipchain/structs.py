@@ -21,9 +21,9 @@ _DESCRIPTIONS: Final = ("__dataclass_fields__", "__dataclass_params__")
 def replaceable(kind: Kind) -> Kind:
     """Give a struct the field descriptions of the dataclass with the same fields. It must inherit no field."""
     for name in _DESCRIPTIONS:
-        setattr(kind, name, _Description(kind, name))
+        setattr(kind, name, _LazyDataclassAttribute(kind, name))
     for name in ("__setattr__", "__delattr__") if kind.__struct_config__.frozen else ():
-        setattr(kind, name, _refuse)
+        setattr(kind, name, _refuse_assignment)
     return kind
 
 
@@ -35,17 +35,17 @@ def reads_old_pickles(kind: Dataclass) -> Dataclass:
 
 
 def _set_state(value: Any, state: list[object]) -> None:
-    for place, field in enumerate(dataclasses.fields(value)):
-        if place < len(state):
-            object.__setattr__(value, field.name, state[place])
+    for index, field in enumerate(dataclasses.fields(value)):
+        if index < len(state):
+            object.__setattr__(value, field.name, state[index])
         elif field.default_factory is not dataclasses.MISSING:
             object.__setattr__(value, field.name, field.default_factory())
         elif field.default is not dataclasses.MISSING:
             object.__setattr__(value, field.name, field.default)
 
 
-class _Description:
-    """Makes the descriptions of a struct when one is first read. Most structs are never asked."""
+class _LazyDataclassAttribute:
+    """Builds a struct's dataclass attributes when one is first read. For most structs that never happens."""
 
     def __init__(self, kind: type[Struct], name: str) -> None:
         self._kind = kind
@@ -55,7 +55,10 @@ class _Description:
         kind = self._kind
         names, defaults = kind.__struct_fields__, kind.__struct_defaults__
         default_of = dict(zip(reversed(names), reversed(defaults), strict=False))
-        fields = [(name, kind.__annotations__[name], _field(default_of.get(name, NODEFAULT))) for name in names]
+        fields = [
+            (name, kind.__annotations__[name], _build_dataclass_field(default_of.get(name, NODEFAULT)))
+            for name in names
+        ]
         # Without methods and with a docstring, nothing is compiled or inspected.
         twin = dataclasses.make_dataclass(
             kind.__name__, fields, namespace={"__doc__": kind.__name__}, init=False, repr=False, eq=False
@@ -65,11 +68,11 @@ class _Description:
         return getattr(twin, self._name)
 
 
-def _refuse(_struct: Struct, name: str, _value: object = None) -> None:
+def _refuse_assignment(_struct: Struct, name: str, _value: object = None) -> None:
     raise dataclasses.FrozenInstanceError(f"cannot change field {name!r}")
 
 
-def _field(default: Any) -> Any:
+def _build_dataclass_field(default: Any) -> Any:
     if hasattr(default, "factory"):  # msgspec's form of a mutable default
         return dataclasses.field(default_factory=default.factory)
     return dataclasses.field() if default is NODEFAULT else dataclasses.field(default=default)

@@ -202,14 +202,14 @@ def nearest(word: str, known: Iterable[str]) -> str | None:
 
 
 def find_synonym(word: str, known: Collection[str]) -> str | None:
-    """Find the known word for which this one is a common other word."""
-    synonyms = SYNONYMS.get(_plain(word).replace("-", "_"), SYNONYMS.get(_plain(word), ()))
+    """Find the known word of which this one is a synonym."""
+    synonyms = SYNONYMS.get(_normalise(word).replace("-", "_"), SYNONYMS.get(_normalise(word), ()))
     return next((synonym for synonym in synonyms if synonym in known), None)
 
 
 def _find_similar(word: str, known: Sequence[str]) -> str | None:
-    by_spelling = {_plain(candidate): candidate for candidate in reversed(known)}
-    written = _plain(word)[:80]
+    by_spelling = {_normalise(candidate): candidate for candidate in reversed(known)}
+    written = _normalise(word)[:80]
     for spelling in get_close_matches(written, list(by_spelling), cutoff=CUT_OFF):
         is_part = written in spelling.split("-") or spelling in written.split("-")
         is_very_close = SequenceMatcher(None, spelling, written).ratio() >= _CUT_OFF_WITH_OTHER_INITIAL
@@ -224,17 +224,17 @@ def did_you_mean(word: str, known: Iterable[str]) -> str:
     meant = nearest(word, words)
     for dealing, stems in _NOT_MODELLED.items():
         # The user's own names may have such a stem.
-        if _plain(word).startswith(stems) and not any(stem in _plain(meant or "") for stem in stems):
+        if _normalise(word).startswith(stems) and not any(stem in _normalise(meant or "") for stem in stems):
             return f"ipchain does not model {dealing}"
     return f"did you mean '{meant}'?" if meant else ""
 
 
-def format_short_list(words: Iterable[str], most: int = 12) -> str:
+def format_short_list(words: Iterable[str], limit: int = 12) -> str:
     """`a, b, c` and how many more there are."""
     names = list(words)
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
+    more = f" and {len(names) - limit} more" if len(names) > limit else ""
+    return ", ".join(names[:limit]) + more
 
 
-def _plain(word: str) -> str:
+def _normalise(word: str) -> str:
     return word.strip().lower().replace(" ", "-").replace("_", "-")

@@ -1,4 +1,4 @@
-"""The text of a file that a person has passed on, in whatever encoding a mail program, editor or shell saved it."""
+"""Decodes a text file in whatever encoding a mail program, editor or shell saved it."""
 
 import codecs
 from typing import Final
@@ -14,15 +14,19 @@ BYTE_ORDER_MARKS: Final = (
 
 
 def encoding_shown(raw: bytes) -> str:
-    """The encoding that a byte order mark shows, or the zero in a first character of UTF-16; else empty."""
-    unmarked = "utf-16-le" if raw[1:2] == b"\0" else "utf-16-be" if raw[:1] == b"\0" else ""
-    return next((encoding for mark, encoding in BYTE_ORDER_MARKS if raw.startswith(mark)), unmarked)
+    """Detect the encoding from a byte order mark, or from a zero byte in a first character of UTF-16; else empty."""
+    for mark, encoding in BYTE_ORDER_MARKS:
+        if raw.startswith(mark):
+            return encoding
+    if raw[1:2] == b"\0":
+        return "utf-16-le"
+    return "utf-16-be" if raw[:1] == b"\0" else ""
 
 
 def text_in(raw: bytes, otherwise: str = "utf-8") -> str:
-    """The text in the encoding that it shows, else in UTF-8, else in `otherwise`. Bytes that fit none become U+FFFD."""
-    shown = encoding_shown(raw)
+    """Decode in the detected encoding, else as UTF-8, else as `otherwise`. Invalid bytes become U+FFFD."""
+    detected = encoding_shown(raw)
     try:
-        return raw.decode(shown or "utf-8").removeprefix("\ufeff")
+        return raw.decode(detected or "utf-8").removeprefix("\ufeff")
     except UnicodeDecodeError:
-        return raw.decode(shown or otherwise, errors="replace").removeprefix("\ufeff")
+        return raw.decode(detected or otherwise, errors="replace").removeprefix("\ufeff")

@@ -28,12 +28,12 @@ def code_sha256() -> str:
         return recorded.read_text(encoding="ascii")
     installed = PACKAGE / "shipped" / "nodes"
     nodes = installed if installed.is_dir() else PACKAGE.parent / "nodes"
-    whole = hashlib.sha256()
+    digest = hashlib.sha256()
     for root, suffix in ((PACKAGE, ".py"), (PACKAGE / "sentences", ".toml"), (nodes, ".yaml"), (nodes, ".csv")):
         for name, path in _files(root, suffix):
             with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - pathlib would double the time
-                whole.update(f"{name}\0{hashlib.sha256(file.read()).hexdigest()}\n".encode())
-    return whole.hexdigest()
+                digest.update(f"{name}\0{hashlib.sha256(file.read()).hexdigest()}\n".encode())
+    return digest.hexdigest()
 
 
 def _files(folder: Path | str, suffix: str, prefix: str = "") -> Iterator[tuple[str, str]]:

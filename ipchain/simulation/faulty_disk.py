@@ -46,8 +46,8 @@ class FaultyDisk(Disk):
         "_genesis",
         "_head",
         "_is_lost",
-        "_known",
         "_marks",
+        "_records_by_hash",
         "_sectors",
         "_snapshots",
         "_stream",
@@ -67,8 +67,8 @@ class FaultyDisk(Disk):
         self._sectors = Sectors()
         self._sectors.witness = (0, self._genesis)
         self._syncs: list[list[Record]] = []
-        """The records of each sync that `_sectors`, `_head` and `_known` lack until `_write_out`."""
-        self._known: dict[bytes, Record] = {}
+        """The records of each sync that `_sectors`, `_head` and `_records_by_hash` lack until `_write_out`."""
+        self._records_by_hash: dict[bytes, Record] = {}
         """Every record ever written, by hash, so that verified bytes need no decoding."""
         self._active: dict[DiskTrouble, list[int]] = {}
         """The active faults, each with the hit count at its beginning."""
@@ -81,7 +81,7 @@ class FaultyDisk(Disk):
         self.has_fallen_back = False
         """Set when the disk loses synced records. Recovery clears it."""
 
-    # ---- what an office asks ---------------------------------------------------------------------
+    # ---- writing and reading ---------------------------------------------------------------------
 
     def sync(self) -> None:
         """Make the cached records durable and update the witness."""
@@ -94,11 +94,11 @@ class FaultyDisk(Disk):
         self._write_out()
         unsynced, self._cache = self._cache, []
         lost = len(unsynced)
-        lies: list[DiskTrouble] = [how for how in self._snapshots if how != "rolled-back"]
-        for how in lies:
-            self._fall_back(how)
-        if unsynced and not lies and ("failing" in self._active or not self.is_full):
-            lost = self._tear(unsynced)
+        broken_promises: list[DiskTrouble] = [how for how in self._snapshots if how != "rolled-back"]
+        for how in broken_promises:
+            self._revert_to_snapshot(how)
+        if unsynced and not broken_promises and ("failing" in self._active or not self.is_full):
+            lost = self._tear_writes(unsynced)
         for how in self._active.keys() & {"failing", "lost"}:
             self.hits[how] += 1
         return lost
@@ -106,10 +106,12 @@ class FaultyDisk(Disk):
     def find(self, digest: bytes) -> Record | None:
         """The record with this hash, for a peer that lost it; None if this disk does not have it."""
         self._write_out()
-        record = self._known.get(digest)
-        return record if record is not None and any(record is held for held in self.durable) else None
+        record = self._records_by_hash.get(digest)
+        if record is None:
+            return None
+        return record if any(record is durable for durable in self.durable) else None
 
-    # ---- what a start finds ----------------------------------------------------------------------
+    # ---- opening the store -----------------------------------------------------------------------
 
     def open(self) -> Diagnosis:
         """Verify the contents and act on the diagnosis. `durable` then holds the verified records."""
@@ -120,34 +122,34 @@ class FaultyDisk(Disk):
                 self.durable = []
             return diagnose(StoreFacts(obstacle=StoreState.ABSENT if self._is_lost else StoreState.MALFORMED))
         sectors = self._sectors
-        walked = check_chain(sectors.entries(), self._genesis, witness=sectors.witness)
+        chain_check = check_chain(sectors.entries(), self._genesis, witness=sectors.witness)
         state: WitnessState = "valid" if sectors.witness is not None else "missing"
-        found = diagnose(facts_of(walked, sectors.witness, witness=state, marks=self._marks))
-        match found.row.action:
+        diagnosis = diagnose(facts_of(chain_check, sectors.witness, witness=state, marks=self._marks))
+        match diagnosis.row.action:
             case Action.START:
                 pass
             case Action.CUT:
-                first = walked.faults[0].place
+                first = chain_check.faults[0].place
                 sectors.cut(first - 1)
-                walked.cut(first)
+                chain_check.cut(first)
             case Action.MEND:
-                for mend in walked.mends:
+                for mend in chain_check.mends:
                     sectors.put(mend.seal, mend.body)
             case Action.REPAIR:
                 pass
             case Action.QUARANTINE:
-                if found.case is not StoreState.QUARANTINED:
-                    self.mark(found.case)
+                if diagnosis.case is not StoreState.QUARANTINED:
+                    self.mark(diagnosis.case)
             case Action.HALT | Action.REFUSE:
                 pass
             case _:
-                assert_never(found.row.action)
-        self._faults = {fault.place: fault for fault in walked.faults}
-        self.durable = [self._known[digest_of_body(body)] for body in walked.sound_prefix]
-        self._head = walked.head
-        if found.may_promise:
-            sectors.witness = (walked.last, walked.head)
-        return found
+                assert_never(diagnosis.row.action)
+        self._faults = {fault.place: fault for fault in chain_check.faults}
+        self.durable = [self._records_by_hash[digest_of_body(body)] for body in chain_check.sound_prefix]
+        self._head = chain_check.head
+        if diagnosis.may_promise:
+            sectors.witness = (chain_check.last, chain_check.head)
+        return diagnosis
 
     def erase(self) -> None:
         """Replace the contents with an empty store."""
@@ -179,7 +181,7 @@ class FaultyDisk(Disk):
         fault = self._faults.pop(place)
         assert fault.digest is not None
         assert fault.kind is not None
-        self._known[fault.digest] = record
+        self._records_by_hash[fault.digest] = record
         self._sectors.put(RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain), stored(record).body)
 
     # ---- faults ----------------------------------------------------------------------------------
@@ -208,7 +210,7 @@ class FaultyDisk(Disk):
         """End a fault and return its hit count. Lost records stay lost."""
         self._write_out()
         if how == "rolled-back":
-            self._fall_back(how)
+            self._revert_to_snapshot(how)
         hits = self.struck(how)
         del self._active[how][0]
         if self._active[how]:
@@ -225,7 +227,7 @@ class FaultyDisk(Disk):
         """How often the fault has had an effect since it began."""
         return self.hits[how] - self._active[how][0]
 
-    def _fall_back(self, how: DiskTrouble) -> None:
+    def _revert_to_snapshot(self, how: DiskTrouble) -> None:
         """Discard the writes since the fault began. `lose-last-writes` keeps the newer witness."""
         older, newer = self._snapshots[how], self._sectors
         if len(older) < len(newer):
@@ -235,7 +237,7 @@ class FaultyDisk(Disk):
             if how == "lose-last-writes":
                 self._sectors.witness = newer.witness
 
-    # ---- inside ----------------------------------------------------------------------------------
+    # ---- sectors ---------------------------------------------------------------------------------
 
     def _write_out(self) -> None:
         """Bring the sectors and the witness up to the last sync."""
@@ -248,26 +250,27 @@ class FaultyDisk(Disk):
 
     def _seal(self, record: Record) -> tuple[RecordLink, bytes]:
         body = stored(record).body
-        one = seal(self._head, len(self._sectors) + 1, KIND_CODES[KINDS[type(record)]], body)
-        self._known[one.digest] = record
-        self._head = one.chain
-        return one, body
+        link = seal(self._head, len(self._sectors) + 1, KIND_CODES[KINDS[type(record)]], body)
+        self._records_by_hash[link.digest] = record
+        self._head = link.chain
+        return link, body
 
-    def _tear(self, unsynced: list[Record]) -> int:
+    def _tear_writes(self, unsynced: list[Record]) -> int:
         """Keep 40 % of the writes, lose 40 % and tear 20 %, regardless of their order."""
-        lost, whole = 0, len(self._sectors)
+        lost = 0
+        last_written = len(self._sectors)
         for record in unsynced:
-            one, body = self._seal(record)
+            link, body = self._seal(record)
             fate = self._stream.below(10)
             if fate < 4:
-                self._sectors.put(one, body)
-                whole = one.place
+                self._sectors.put(link, body)
+                last_written = link.place
                 continue
             lost += 1
             if fate < 8:
-                self._sectors.put_nothing(one)
+                self._sectors.put_nothing(link)
             else:
-                self._sectors.put_torn(one, body, self._stream)
-                whole = one.place
-        self._sectors.cut(whole)
+                self._sectors.put_torn(link, body, self._stream)
+                last_written = link.place
+        self._sectors.cut(last_written)
         return lost

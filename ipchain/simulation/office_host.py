@@ -81,7 +81,7 @@ class Timing(Protocol):
 
 
 class OfficeHost:
-    """The computer of one office. It calls `stopped` when the office has reached its crash point."""
+    """The simulated computer of one office. It calls `stopped` when the office has reached its crash point."""
 
     __slots__ = (
         "_behaviours",
@@ -157,7 +157,7 @@ class OfficeHost:
         """None in a scenario without `costs`."""
         self.sent: OnSent | None = None
         self.recording: Recording | None = None
-        """None unless the run is played again for its diagram."""
+        """None unless the run is repeated for its diagram."""
         self.receive: Callable[[Micros, OfficeId, Message], Sequence[Effect]] = self._drop
         """The scheduler calls it. While the office is free it is the office's own method, which saves a call."""
         self._scenario = scenario
@@ -173,7 +173,7 @@ class OfficeHost:
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
         self.timers = Timers(self, scheduler)
-        self._waits = _Waits(self._go_on)
+        self._waits = _Waits(self._continue_effects)
         self._behaviours: tuple[str, ...] = ()
         self._suspended: Rest | None = None
         """Where to continue after a sync that ended during a pause."""
@@ -190,7 +190,7 @@ class OfficeHost:
         return (*self.inherited, *self.disk.durable) if self.inherited else self.disk.durable
 
     def count_stored(self) -> None:
-        """Put all that it has written on the trace's meter, once the run is over."""
+        """Add all that the office has written to the trace's storage meter, once the run is over."""
         if self._trace.stored is not None:
             StoreSize(self._trace.stored, self.office_id).add_all(self._written_at, self._written_bytes)
 
@@ -205,7 +205,7 @@ class OfficeHost:
 
     @property
     def can_skip(self) -> bool:
-        """False while the office is paused, lies, or has votes to compare: it then does more than heartbeats show."""
+        """Whether quiet time may be skipped: not while the office is paused, Byzantine, or has votes to compare."""
         has_notes = isinstance(self.input_handler, EquivocationDetector) and self.input_handler.has_new_notes
         return not (self.is_paused or self._behaviours or has_notes)
 
@@ -274,7 +274,7 @@ class OfficeHost:
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
         if self._suspended is not None and self.office is not None:
             rest, self._suspended = self._suspended, None
-            self._go_on(now, self.start_number, rest)
+            self._continue_effects(now, self.start_number, rest)
         self._drain(now)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
@@ -360,7 +360,7 @@ class OfficeHost:
         self.update_receiver()
         self._scheduler.put(until, self._waits, self.start_number, (effects, effect_index))
 
-    def _go_on(self, now: Micros, start_number: int, rest: Rest) -> None:
+    def _continue_effects(self, now: Micros, start_number: int, rest: Rest) -> None:
         """The disk or the processor is done: carry out the remaining effects, which may have to wait again."""
         self._scheduler.now = now
         if start_number != self.start_number or self.office is None:
@@ -389,7 +389,9 @@ class OfficeHost:
                 self.carry_out(now, effects)
 
     def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
-        sender, size, network = self.office_id, size_bytes(message), self._network
+        sender = self.office_id
+        size = size_bytes(message)
+        network = self._network
         arrivals = network.arrivals(now, network.link(sender, to), size)
         receivers = (to,) * len(arrivals)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, [*arrivals]))
@@ -402,7 +404,9 @@ class OfficeHost:
                 self._scheduler.put(arrival, self._receivers[to], sender, message)
 
     def _broadcast(self, now: Micros, message: Message) -> None:
-        sender, size, garbles = self.office_id, size_bytes(message), self._garbles
+        sender = self.office_id
+        size = size_bytes(message)
+        garbles = self._garbles
         if type(message) is Relay and self._scenario.consensus.relay_to == "members" and self.office is not None:
             receivers, arrivals = self.office.roster.newest.peers_of(sender), None
         else:

@@ -1,8 +1,9 @@
-"""The questions of `recovery.restart` in virtual time, and what each office last heard from each peer.
+"""Carries the queries of `recovery.restart` in virtual time, and tracks what each office last heard from each peer.
 
-Questions and answers use the scenario's links and are lost with them. An office that is down or paused does not answer.
-The questions of a start travel like other messages. Later polls take a link's mean delay and no bandwidth, and draw
-their losses from their own stream, so that they shift nothing in a run in which they find nothing.
+A restarting office asks its peers how long its log was in its last message, to detect a store that was rolled back.
+Queries and replies use the scenario's links and are lost with them. An office that is down or paused does not reply.
+The queries of a start travel like other messages. Later polls take a link's mean delay and no bandwidth, and draw
+their losses from their own stream, so that they change nothing in a run in which they find nothing.
 """
 
 from collections import defaultdict
@@ -18,7 +19,7 @@ from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import NEVER
 
-_TIDY_AT = 64
+_PRUNE_AT = 64
 
 
 class HeardMessage(Struct, frozen=True, order=True, gc=False):
@@ -52,13 +53,13 @@ class LastHeard:
         records: int,
         start_number: int,
     ) -> None:
-        """A message left. NEVER: it will not arrive."""
-        for place, arrival in enumerate(arrivals):
+        """Record a message that was sent. An arrival of NEVER means that it is lost."""
+        for index, arrival in enumerate(arrivals):
             if arrival != NEVER:
-                receiver = receivers[place]
+                receiver = receivers[index]
                 messages = self._messages[sender, receiver]
                 messages.append(HeardMessage(records, start_number, arrival))
-                if len(messages) >= _TIDY_AT:
+                if len(messages) >= _PRUNE_AT:
                     # Only the best one matters, and the best one from before the receiver stopped.
                     down_at = self.stopped_at.get(receiver, now)
                     best = (self.latest(moment, sender, receiver) for moment in dict.fromkeys((down_at, now)))
@@ -73,14 +74,14 @@ class LastHeard:
         """An office starts. It lacks what arrived while it was down, and everything if its disk lost the file."""
         stopped_at = self.stopped_at.pop(receiver, now)
         after = -1 if is_file_lost else stopped_at
-        for (_, listener), messages in self._messages.items():
-            if listener == receiver:
+        for (_, addressee), messages in self._messages.items():
+            if addressee == receiver:
                 messages[:] = [message for message in messages if not after < message.arrival <= now]
 
     def forget_sender(self, sender: OfficeId) -> None:
         """The sender has a new key and store, so its earlier messages prove nothing."""
-        for (speaker, _), messages in self._messages.items():
-            if speaker == sender:
+        for (origin, _), messages in self._messages.items():
+            if origin == sender:
                 messages.clear()
 
     def lose(self, now: Micros, is_open: Callable[[OfficeId, OfficeId], bool]) -> None:
@@ -113,30 +114,31 @@ class PeerQueries:
         now: Micros,
         host: OfficeHost,
         peer: OfficeId,
-        look: Callable[[Micros, OfficeHost], Reply],
-        answered: Callable[[Micros, Reply], None],
+        query: Callable[[Micros, OfficeHost], Reply],
+        on_reply: Callable[[Micros, Reply], None],
         *,
         is_poll: bool = False,
     ) -> None:
-        """Run `look` at the peer. `answered` gets the reply, unless it is lost or the asking office restarts."""
+        """Run `query` at the peer. `on_reply` gets the reply, unless it is lost or the asking office restarts."""
         start_number, me = host.start_number, host.office_id
-        other, travel = self._hosts[peer], self._travel_beside if is_poll else self._travel
+        peer_host = self._hosts[peer]
+        travel = self._travel_as_poll if is_poll else self._travel
 
-        def asked(then: Micros) -> None:
+        def on_query_arrival(then: Micros) -> None:
             if (
-                other.office is not None
-                and not other.is_paused
-                and other.ledger == host.ledger
+                peer_host.office is not None
+                and not peer_host.is_paused
+                and peer_host.ledger == host.ledger
                 and self._network.link(me, peer).is_open
             ):
-                reply = look(then, other)
-                travel(then, peer, me, lambda later: reported(later, reply))
+                reply = query(then, peer_host)
+                travel(then, peer, me, lambda later: on_reply_arrival(later, reply))
 
-        def reported(then: Micros, reply: Reply) -> None:
+        def on_reply_arrival(then: Micros, reply: Reply) -> None:
             if host.start_number == start_number and host.office is not None and self._network.link(peer, me).is_open:
-                answered(then, reply)
+                on_reply(then, reply)
 
-        travel(now, me, peer, asked)
+        travel(now, me, peer, on_query_arrival)
 
     def _travel(self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]) -> None:
         network = self._network
@@ -144,7 +146,7 @@ class PeerQueries:
         if arrival != NEVER:
             self._scheduler.at(arrival, arrive)
 
-    def _travel_beside(
+    def _travel_as_poll(
         self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]
     ) -> None:
         link = self._network.link(sender, receiver)

@@ -30,7 +30,7 @@ from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import EntryExecuted, Worked
 
 REPORTS: Final = 100
-"""A run is divided into so many parts, and each office reports its work in each."""
+"""A run is divided into this many intervals, and each office reports its work in each."""
 
 
 class Processor:
@@ -43,10 +43,10 @@ class Processor:
         self._prices: Callable[[str], Prices] = cache(partial(costs.of, host.office_id))
         peers = len(scenario.offices) - 1
         self._copies = min(1, peers) if costs.multicast else peers
-        self._line = scenario.clients or ClientLine()
+        self._client_link = scenario.clients or ClientLine()
         self._processing_us = scenario.network.processing_us
         self._extra_us: Micros = 0
-        self._held = 0
+        self._slowed_count = 0
         self._count = SignatureCount()
         self._paid = SignatureCount()
         self._reported = SignatureCount()
@@ -55,9 +55,9 @@ class Processor:
         self._busy_us: Micros = 0
         self._busy_until: Micros = 0
         self._since: Micros = 0
-        host.processor, host.config = self, self._counting(host.config)
+        host.processor, host.config = self, self._with_signature_counters(host.config)
 
-    def _counting(self, config: OfficeConfig) -> OfficeConfig:
+    def _with_signature_counters(self, config: OfficeConfig) -> OfficeConfig:
         watch = partial(CountingSigner, self._count)
         return replace(
             config,
@@ -82,34 +82,39 @@ class Processor:
         assert host.input_handler is not None
         if host.recording is not None:
             host.recording.reads(now, sender, host.office_id, message)
-        self._held += self._extra_us > 0
+        self._slowed_count += self._extra_us > 0
         self._owed += (self._processing_us + self._extra_us) * PICOS_PER_MICRO + self._cost("receive", message)
         return host.input_handler.receive(host.local_time(now), sender, message) or _ONLY_WORK
 
     def take_request(self, reference: str, request: object, effects: Sequence[Effect]) -> Effects:
         """Charge for a client's request, which had these effects. Its reply is charged when it is executed."""
         prices = self._prices(REQUEST)
-        self._owed += prices["receive"] + prices["receive_byte"] * max(self._line.request_bytes, request_bytes(request))
+        self._owed += prices["receive"] + prices["receive_byte"] * max(
+            self._client_link.request_bytes, request_bytes(request)
+        )
         self._unanswered.add(reference)
         return effects or _ONLY_WORK
 
     def slow_down(self, each_us: Micros) -> int:
         """Set the extra time per message. Returns how many messages were slowed since the last call."""
-        held, self._held, self._extra_us = self._held, 0, each_us
-        return held
+        slowed_count = self._slowed_count
+        self._slowed_count = 0
+        self._extra_us = each_us
+        return slowed_count
 
     # ---- effects ---------------------------------------------------------------------------------
 
     def timed(self, effects: Effects) -> Effects:
-        """The effects of one input with the work that they wait for."""
-        prices, count, paid = self._prices(""), self._count, self._paid
+        """Return the effects of one input, each preceded by the processor work that it must wait for."""
+        prices = self._prices("")
+        count, paid = self._count, self._paid
         self._owed += (count.made - paid.made) * prices["sign"] + (count.checked - paid.checked) * prices["verify"]
         paid.made, paid.checked = count.made, count.checked
         for effect in effects:
             if type(effect) is Observe and type(effect.event) is EntryExecuted:
                 self._owed += prices["execute"] + self._reply_cost(effect.event)
             elif type(effect) is Observe and type(effect.event) is BlockExecuted:
-                self._owed += sum(prices["execute"] + self._reply_cost(one) for one in effect.event.receipts)
+                self._owed += sum(prices["execute"] + self._reply_cost(receipt) for receipt in effect.event.receipts)
         timed: list[Effect | CrashNow | Work] = [*self._work(0)]
         for effect in effects:
             if type(effect) is Send:
@@ -130,13 +135,13 @@ class Processor:
             return 0
         self._unanswered.remove(entry.reference)
         prices = self._prices(REPLY)
-        return prices["send"] + prices["send_byte"] * self._line.reply_bytes
+        return prices["send"] + prices["send_byte"] * self._client_link.reply_bytes
 
     def _work(self, cost: Picos) -> tuple[Work, ...]:
         duration_us, self._owed = divmod(self._owed + cost, PICOS_PER_MICRO)
         return (Work(duration_us),) if duration_us else ()
 
-    # ---- how busy it was -------------------------------------------------------------------------
+    # ---- utilisation -----------------------------------------------------------------------------
 
     def begin(self, now: Micros, work: Work) -> Micros:
         """The host begins this work. Returns when it ends."""
@@ -149,18 +154,22 @@ class Processor:
         self._busy_us -= max(0, self._busy_until - now)
         self._busy_until = now
 
-    def add_skipped(self, busy_us: Micros, made: int, checked: int) -> None:
-        """Add the work of time that was not played to the next report."""
+    def add_skipped(self, busy_us: Micros, signed: int, verified: int) -> None:
+        """Add the work of skipped time to the next report: its duration, and the signatures made and checked."""
         self._busy_us += busy_us
-        self._reported.made -= made
-        self._reported.checked -= checked
+        self._reported.made -= signed
+        self._reported.checked -= verified
 
     def report(self, now: Micros) -> Worked:
-        """The work since the last report."""
-        ahead_us, count, before = max(0, self._busy_until - now), self._count, self._reported
-        made, checked = count.made - before.made, count.checked - before.checked
-        worked = Worked(self.office_id, self._since, self._busy_us - ahead_us, made, checked)
-        self._since, self._busy_us, self._reported = now, ahead_us, copy(count)
+        """Return the work since the last report. Work that is still to be done counts in the next."""
+        remaining_us = max(0, self._busy_until - now)
+        signed = self._count.made - self._reported.made
+        verified = self._count.checked - self._reported.checked
+        worked = Worked(self.office_id, self._since, self._busy_us - remaining_us, signed, verified)
+
+        self._since = now
+        self._busy_us = remaining_us
+        self._reported = copy(self._count)
         return worked
 
 

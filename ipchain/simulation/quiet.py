@@ -1,12 +1,12 @@
 """Skips quiet time: while only heartbeats are due, the clock jumps to whatever else comes next (`skip_quiet`).
 
-A ledger is first played through a sample of quiet time. The sample shows that nothing happens, which timers repeat and
-what is sent. A skip postpones these timers and messages, and records their traffic. All else keeps its time, and all
-clocks stay true, so blocks, votes and dates are those of a run that is played in full.
+A sample of a ledger's quiet time is first simulated in full. It shows that nothing happens, which timers repeat and
+what is sent. A skip postpones these timers and messages, and records their traffic. Everything else keeps its time,
+and all clocks stay true, so blocks, votes and dates are those of a run without skips.
 
-A sample counts for one situation: the same offices running, the same links, members and faults.
+A sample is valid for one situation: the same offices running, the same links, members and faults.
 
-Not here: adding skipped traffic to the figures (`ipchain.metrics.entries`), and the check of dates (`true-dates`).
+Not here: adding skipped traffic to the metrics (`ipchain.metrics.entries`), and the check of dates (`true-dates`).
 """
 
 from collections import Counter, defaultdict
@@ -27,26 +27,26 @@ from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler
 from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Lost, ProofCarried, QuietSkipped, Sent, Trace, Worked
 
 SAMPLE_PERIODS: Final = 12
-"""A sample lasts so many heartbeats or leader timeouts, whichever is longer: no protocol waits longer to act."""
+"""A sample lasts this many heartbeats or leader timeouts, whichever is longer: no protocol waits longer to act."""
 
 SHORTEST_SAMPLE_US: Final[Micros] = 30 * SECOND
 
 AGEING: Final = 4
-"""A sample is renewed when its situation is so many times as old, because the counters in messages grow longer."""
+"""A sample is renewed when its situation is this many times as old, because the counters in messages grow longer."""
 
 Records = Sequence[tuple[Micros, Event]]
 
 
 class _Sample(NamedTuple):
-    """A sample that is being played, with the timers that ran at its start."""
+    """A sample in progress, with the timers that were running at its start."""
 
     since: Micros
     timers: Mapping[Timers, Mapping[str, int]]
     records: Records
 
 
-class _Pace(NamedTuple):
-    """What a sample has shown. `traffic` and `work` are those of one day."""
+class _SteadyState(NamedTuple):
+    """The behaviour of a quiet ledger, as a sample has measured it. `traffic` and `work` are per day."""
 
     situation: object
     began_at: Micros
@@ -58,7 +58,7 @@ class _Pace(NamedTuple):
 
 
 class QuietLedger:
-    """Finds out whether one ledger is quiet, and what it does then."""
+    """Detects whether one ledger is quiet, and measures its steady state (`pace`)."""
 
     def __init__(
         self,
@@ -72,13 +72,13 @@ class QuietLedger:
         assert self._model.heartbeat_us is not None
         self.heartbeat_us: Final = self._model.heartbeat_us(settings)
         self.timeout_us: Final = self._model.message_table.leader_timeout_us(settings)
-        self.pace: _Pace | None = None
+        self.pace: _SteadyState | None = None
         self.unchanged_since: Micros = 0
         self._hosts, self._processors, self._network, self._trace = hosts, processors, network, trace
         # Relayers ask one office a second, in turn. A sample has whole turns.
         turn_us = len(hosts) * SECOND if scenario.whole.links else 1
-        least_us = max(SHORTEST_SAMPLE_US, SAMPLE_PERIODS * max(self.heartbeat_us, self.timeout_us))
-        self._sample_us = -(-least_us // turn_us) * turn_us
+        min_sample_us = max(SHORTEST_SAMPLE_US, SAMPLE_PERIODS * max(self.heartbeat_us, self.timeout_us))
+        self._sample_us = -(-min_sample_us // turn_us) * turn_us
         self._sample: _Sample | None = None
         self._state: object = None
         self._heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
@@ -88,7 +88,7 @@ class QuietLedger:
         self.follow_changes(trace)
 
     def follow_changes(self, trace: Trace) -> None:
-        """In this trace, each fault makes a new situation, and so does each carried proof: relayers hear of it."""
+        """Treat each fault and each relayed proof in this trace as a new situation, since relayers react to them."""
         trace.listen(dict.fromkeys((FaultBegan, FaultEnded, ProofCarried), (self._count_change,)))
 
     def _count_change(self, _now: Micros, _event: Event) -> None:
@@ -96,10 +96,13 @@ class QuietLedger:
 
     def is_quiet(self, now: Micros) -> bool:
         """True if `pace` says what the ledger does from now on. Otherwise this begins or ends a sample."""
-        situation = self._situation()
+        situation = self._describe_situation()
         state = (situation, [len(host.disk.durable) for host in self._hosts.values()])
         if situation is None or state != self._state:
-            self._state, self.unchanged_since, self._sample, self._trace.copy = state, now, None, None
+            self._state = state
+            self.unchanged_since = now
+            self._sample = None
+            self._trace.copy = None
         if situation is None:
             return False
         if self._sample is not None:
@@ -111,12 +114,12 @@ class QuietLedger:
             self._begin_sample(now)
         return False
 
-    def _situation(self) -> object:
-        """All that decides what a quiet ledger sends. None while its time must be played."""
+    def _describe_situation(self) -> object:
+        """Return all that determines what a quiet ledger sends; None while its time cannot be skipped."""
         hosts, heights = self._hosts, self._heights
         running = {code: host.office for code, host in hosts.items() if host.office is not None}
         waiting = [office.waiting() for office in running.values()]
-        # Where members may lie, a waiting entry makes them change leaders after longer and longer waits.
+        # In a Byzantine protocol, a pending entry causes view changes with growing timeouts.
         if (any(waiting) and self._model.trust == "may lie") or not self._network.is_steady:
             return None
         if not all(host.can_skip for host in hosts.values()):
@@ -140,25 +143,34 @@ class QuietLedger:
         self._sample = _Sample(now, timers, self._trace.begin_copy())
 
     def _end_sample(self, now: Micros, sample: _Sample, situation: object) -> bool:
-        """True if nothing happened in the sample. Its pace then counts."""
+        """Return True if nothing happened in the sample, and then make it the steady state."""
         self._report_work(now)
         self._trace.end_copy()
-        self._sample, self._skipped_until, before, self.pace = None, now, self.pace, None
+        previous = self.pace
+        self.pace = None
+        self._sample = None
+        self._skipped_until = now
         if any(type(event) not in {Sent, Lost, Worked} for _, event in sample.records):
             return False
         repeating = {
             timers: frozenset(name for name, serial in timers.running.items() if first.get(name, serial) != serial)
             for timers, first in sample.timers.items()
         }
-        is_same = before is not None and (before.situation, before.timers) == (situation, repeating)
-        began_at = before.began_at if before is not None and is_same else sample.since
+        is_same = previous is not None and (previous.situation, previous.timers) == (situation, repeating)
+        began_at = previous.began_at if previous is not None and is_same else sample.since
         window = ((sample.since, sample.since + self._sample_us),)
         relayed = {code: self._trace.relayed.inside(code, window) * DAY // self._sample_us for code in self._hosts}
-        traffic = _traffic(sample.records, now - sample.since, self.heartbeat_us, relayed)
+        traffic = _estimate_daily_traffic(sample.records, now - sample.since, self.heartbeat_us, relayed)
         kinds = frozenset(kind for _, kind, _, _ in traffic.sent)
         valid_until = began_at + AGEING * (now - began_at)
-        self.pace = _Pace(
-            situation, began_at, valid_until, repeating, kinds, traffic, _work(sample.records, now - sample.since)
+        self.pace = _SteadyState(
+            situation,
+            began_at,
+            valid_until,
+            repeating,
+            kinds,
+            traffic,
+            _estimate_daily_work(sample.records, now - sample.since),
         )
         return True
 
@@ -186,7 +198,7 @@ class QuietLedger:
 
 
 class QuietSkipper:
-    """Skips for all ledgers of one clock. `is_carried` says whether the relayers have had nothing to do since then."""
+    """Skips for all ledgers on one clock. `is_carried` tells whether the relayers have been idle since a time."""
 
     def __init__(
         self,
@@ -196,18 +208,20 @@ class QuietSkipper:
     ) -> None:
         assert isinstance(scheduler, HeapScheduler)
         self._scheduler, self._ledgers, self._is_carried = scheduler, ledgers, is_carried
-        self._heartbeat_us = max(one.heartbeat_us for one in ledgers)
-        self._shortest_us = 2 * max(self._heartbeat_us, *(one.timeout_us for one in ledgers))
-        # Looks in step with the heartbeats could find an office at work every time.
-        self._look_us = min(min(one.heartbeat_us, one.timeout_us) for one in ledgers) * 7 // 8 + 1
-        self._paces: list[_Pace] = []
-        scheduler.at(self._look_us, self._look)
+        self._heartbeat_us = max(ledger.heartbeat_us for ledger in ledgers)
+        self._shortest_us = 2 * max(self._heartbeat_us, *(ledger.timeout_us for ledger in ledgers))
+        # Checks in step with the heartbeats could find an office at work every time.
+        self._check_interval_us = min(min(ledger.heartbeat_us, ledger.timeout_us) for ledger in ledgers) * 7 // 8 + 1
+        self._steady_states: list[_SteadyState] = []
+        scheduler.at(self._check_interval_us, self._try_to_skip)
 
-    def _look(self, now: Micros) -> None:
+    def _try_to_skip(self, now: Micros) -> None:
         scheduler, ledgers = self._scheduler, self._ledgers
-        self._paces = [one.pace for one in ledgers if one.is_quiet(now) and one.pace is not None]
-        if len(self._paces) == len(ledgers) and self._is_carried(max(one.unchanged_since for one in ledgers)):
-            due = min(scheduler.first_time(self._ends_skip), *(pace.valid_until for pace in self._paces))
+        self._steady_states = [ledger.pace for ledger in ledgers if ledger.is_quiet(now) and ledger.pace is not None]
+        if len(self._steady_states) == len(ledgers) and self._is_carried(
+            max(ledger.unchanged_since for ledger in ledgers)
+        ):
+            due = min(scheduler.first_time(self._ends_skip), *(pace.valid_until for pace in self._steady_states))
             if due - now >= self._shortest_us:
                 # By whole heartbeats, so that what comes next meets them as it would in a full run.
                 by_us = (due - now - 1) // self._heartbeat_us * self._heartbeat_us
@@ -216,35 +230,41 @@ class QuietSkipper:
                     ledger.skip(now, now + by_us)
                 scheduler.at(now + by_us - 1, self._resume)
                 return
-        scheduler.at(now + self._look_us, self._look)
+        scheduler.at(now + self._check_interval_us, self._try_to_skip)
 
     def _resume(self, now: Micros) -> None:
         for ledger in self._ledgers:
             ledger.resume(now)
-        self._scheduler.at(now + self._look_us, self._look)
+        self._scheduler.at(now + self._check_interval_us, self._try_to_skip)
 
     def _repeats(self, entry: Entry) -> bool:
-        """True for the timers, messages and actions of quiet time."""
-        _, host, what, message = entry
+        """Return True for the recurring timers, messages and actions of quiet time."""
+        _, host, subject, message = entry
         if type(host) is Timers:
-            is_set = host.running.get(what) == message
-            return is_set and any(what in pace.timers.get(host, ()) for pace in self._paces)
+            is_set = host.running.get(subject) == message
+            return is_set and any(subject in pace.timers.get(host, ()) for pace in self._steady_states)
         if host is self._scheduler:
-            return type(what) is Routine and not what.keeps_time
-        return any(type(message).__name__ in pace.kinds for pace in self._paces)
+            return type(subject) is Routine and not subject.keeps_time
+        return any(type(message).__name__ in pace.kinds for pace in self._steady_states)
 
     def _ends_skip(self, entry: Entry) -> bool:
         """False for what is postponed, and for what has no effect and so may come while time is skipped."""
-        _, host, what, message = entry
+        _, host, subject, message = entry
         if type(host) is Timers:
             office = host.host.office
-            if office is None or host.running.get(what) != message or (what == RELAY_TIMER and not office.waiting()):
+            if (
+                office is None
+                or host.running.get(subject) != message
+                or (subject == RELAY_TIMER and not office.waiting())
+            ):
                 return False
-        return type(what) is not Routine and not self._repeats(entry)
+        return type(subject) is not Routine and not self._repeats(entry)
 
 
-def _traffic(records: Records, sample_us: Micros, status_us: Micros, relayed: Mapping[OfficeId, int]) -> QuietSkipped:
-    """The traffic of a day, from a sample. Each series of messages counts by the time between them."""
+def _estimate_daily_traffic(
+    records: Records, sample_us: Micros, status_us: Micros, relayed: Mapping[OfficeId, int]
+) -> QuietSkipped:
+    """Extrapolate a sample's traffic to a day. Each series of messages counts by its mean interval."""
     series: dict[tuple[object, ...], list[tuple[Micros, Sent]]] = defaultdict(list)
     lost = Fraction(sum(type(event) is Lost for _, event in records) * DAY, sample_us)
     for now, event in records:
@@ -253,29 +273,29 @@ def _traffic(records: Records, sample_us: Micros, status_us: Micros, relayed: Ma
     copies: Counter[tuple[OfficeId, str]] = Counter()
     sizes: Counter[tuple[OfficeId, str]] = Counter()
     packets: Counter[OfficeId] = Counter()
-    line_bytes: Counter[OfficeId] = Counter(relayed)
+    link_bytes: Counter[OfficeId] = Counter(relayed)
     for sent in series.values():
-        (first_us, one), count = sent[0], len(sent)
+        (first_us, first), count = sent[0], len(sent)
         # Statuses leave at random times, so few of them would not tell their mean interval.
         span_us = sent[-1][0] - first_us
         is_regular = 2 * span_us > sample_us
         every_us = Fraction(span_us, count - 1) if is_regular else Fraction(sample_us, count)
-        if one.kind == "Status" and 3 * status_us <= 4 * every_us <= 5 * status_us:
+        if first.kind == "Status" and 3 * status_us <= 4 * every_us <= 5 * status_us:
             every_us = Fraction(status_us)
-        times = round(DAY / every_us / count)
+        weight = round(DAY / every_us / count)
         for _, event in sent:
-            copies[one.sender, one.kind] += times * len(event.receivers)
-            sizes[one.sender, one.kind] += times * len(event.receivers) * event.size_bytes
-            lost += times * event.arrivals.count(NEVER)
+            copies[first.sender, first.kind] += weight * len(event.receivers)
+            sizes[first.sender, first.kind] += weight * len(event.receivers) * event.size_bytes
+            lost += weight * event.arrivals.count(NEVER)
             reached = (to for to, arrival in zip(event.receivers, event.arrivals, strict=True) if arrival != NEVER)
-            for office in (one.sender, *reached):
-                packets[office] += times
-                line_bytes[office] += times * event.size_bytes
+            for office in (first.sender, *reached):
+                packets[office] += weight
+                link_bytes[office] += weight * event.size_bytes
     rows = tuple((*key, count, sizes[key]) for key, count in copies.items())
-    return QuietSkipped(0, rows, tuple((code, packets[code], size) for code, size in line_bytes.items()), round(lost))
+    return QuietSkipped(0, rows, tuple((code, packets[code], size) for code, size in link_bytes.items()), round(lost))
 
 
-def _work(records: Records, sample_us: Micros) -> dict[OfficeId, list[int]]:
+def _estimate_daily_work(records: Records, sample_us: Micros) -> dict[OfficeId, list[int]]:
     """Each processor's busy time, and its signatures made and checked, in a day."""
     reports: dict[OfficeId, list[tuple[int, int, int]]] = defaultdict(list)
     for _, event in records:

@@ -49,7 +49,7 @@ from ipchain.trace.events import NEW_STORE, PeersAwaited
 
 
 class Learner(Office):
-    """A quarantined office, as in `node.quarantine`: it writes nothing, and sends only `harmless` messages."""
+    """A quarantined office, as in `node.quarantine`: it persists nothing, and sends only `harmless` messages."""
 
     __slots__ = ("_harmless", "_receive_unguarded")
 
@@ -91,10 +91,10 @@ _CUT_OFF_TICK_US: Final[Micros] = 5 * SECOND
 
 
 @dataclass(slots=True)
-class _Start:
-    """The recovery of one start. `told` is the record count that each peer has answered to since its own start.
+class _RecoveryInProgress:
+    """The recovery of one start. `told` has the record count that each peer has acknowledged since its own start.
 
-    A node polls for ever. Here the timer rests while a poll would tell nothing new, so that idle time costs nothing.
+    A real node polls for ever. Here the timer is suspended while a poll would bring no news, so idle time is free.
     """
 
     machine: restart.Restart
@@ -105,10 +105,11 @@ class _Start:
 
 def is_needed(scenario: Scenario) -> bool:
     """True if the scenario has a disk fault, a crash point or a new store. Otherwise plain disks suffice."""
-    return any(isinstance(step.act, NewStore) for step in scenario.steps) or any(
-        isinstance(fault.what, DiskFault) or (isinstance(fault.what, Crash) and fault.what.at is not None)
-        for fault in scenario.faults
-    )
+    if any(isinstance(step.act, NewStore) for step in scenario.steps):
+        return True
+    faults = [fault.what for fault in scenario.faults]
+    has_crash_point = any(isinstance(fault, Crash) and fault.at is not None for fault in faults)
+    return has_crash_point or any(isinstance(fault, DiskFault) for fault in faults)
 
 
 class Recovery:
@@ -130,8 +131,8 @@ class Recovery:
         self._restart = start_office
         self._model = MODELS[scenario.consensus.model]
         self._queries = PeerQueries(hosts, scheduler, network, RandomStream(scenario.seed, "polls"))
-        self._starts: dict[OfficeId, _Start] = {}
-        self._found: dict[OfficeId, Diagnosis] = {}
+        self._starts: dict[OfficeId, _RecoveryInProgress] = {}
+        self._diagnoses: dict[OfficeId, Diagnosis] = {}
         self._reported: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block that each office has reported."""
         self._longest_sent = dict.fromkeys(hosts, 0)
@@ -155,17 +156,17 @@ class Recovery:
     def open_office(self, now: Micros, host: OfficeHost, config: OfficeConfig) -> Office | None:
         """Verify the disk and build the office from it; None if the disk is unusable."""
         me, disk = host.office_id, self._disks[host.office_id]
-        found = self._found[me] = disk.open()
-        host.sent = self._sent if found.may_promise else None  # messages from quarantine depend on no record
-        is_file_lost = disk.has_fallen_back or found.case is StoreState.ABSENT or not disk.durable
+        diagnosis = self._diagnoses[me] = disk.open()
+        host.sent = self._sent if diagnosis.may_promise else None  # messages from quarantine depend on no record
+        is_file_lost = disk.has_fallen_back or diagnosis.case is StoreState.ABSENT or not disk.durable
         self._queries.heard.forget(now, me, is_file_lost=is_file_lost)
-        if found.case is not StoreState.NORMAL:
-            row = disk.marks[0] if found.case is StoreState.QUARANTINED else found.case.value
-            self._trace.record(now, StoreOpened(me, row, found.may_promise, len(disk.durable)))
-        if found.row.action in {Action.HALT, Action.REFUSE}:
+        if diagnosis.case is not StoreState.NORMAL:
+            row = disk.marks[0] if diagnosis.case is StoreState.QUARANTINED else diagnosis.case.value
+            self._trace.record(now, StoreOpened(me, row, diagnosis.may_promise, len(disk.durable)))
+        if diagnosis.row.action in {Action.HALT, Action.REFUSE}:
             return None
         config = replace(config, records=tuple(host.records))
-        if not found.may_promise:
+        if not diagnosis.may_promise:
             return Learner(replace(config, make_core=self._model.learner), self._model.learner_messages)
         if me in self._store_heights:
             config = continuing(config, self._model, host.start_number * OWN_RANGE, self._store_heights[me])
@@ -182,11 +183,16 @@ class Recovery:
             height=max(office.height, self._store_heights.get(me, 0)),
             decides_alone=decides_alone(self._model, len(self._peers(host)) + 1) and office.status.leader == me,
         )
-        held = len(self._disks[me].durable)
+        record_count = len(self._disks[me].durable)
         machine = restart.Restart(
-            self._peers(host), self._model, self._found[me], held, asks=host.start_number > 1, deployment=deployment
+            self._peers(host),
+            self._model,
+            self._diagnoses[me],
+            record_count,
+            asks=host.start_number > 1,
+            deployment=deployment,
         )
-        self._starts[me] = _Start(machine)
+        self._starts[me] = _RecoveryInProgress(machine)
         for peer, start in self._starts.items():
             start.told.pop(me, None)
             self._wake(now, peer)
@@ -203,26 +209,26 @@ class Recovery:
         def is_running() -> bool:
             return host.start_number == start_number and host.office is not None
 
-        def recall(records: int | None, then: Micros, peer: OfficeHost) -> tuple[Height, HeardMessage | None]:
-            """The peer receives the question. That of a voter states its record count, like every frame."""
+        def answer_query(records: int | None, then: Micros, peer: OfficeHost) -> tuple[Height, HeardMessage | None]:
+            """Answer at the peer. A voter's query also states its record count, as every frame does."""
             assert peer.office is not None
             if records is not None and is_running():
                 self._longest_sent[me] = max(self._longest_sent[me], records)
                 self._queries.heard.sent(then, me, (peer.office_id,), (then,), records, start_number)
             return peer.office.height, self._queries.heard.latest(then, me, peer.office_id)
 
-        def answered(
+        def on_reply(
             peer: OfficeId, records: int | None, then: Micros, reply: tuple[Height, HeardMessage | None]
         ) -> None:
-            height, heard = reply
+            height, last_message = reply
             if records is None:
-                machine.hints(peer, height, heard.start_number if heard else 0)
+                machine.hints(peer, height, last_message.start_number if last_message else 0)
             else:
                 start.told[peer] = records
-            answer = (heard.records, heard.start_number) if heard else (None, 0)
+            answer = (last_message.records, last_message.start_number) if last_message else (None, 0)
             self._carry_out(then, host, machine, machine.last_heard(peer, *answer))
 
-        def given(place: int, then: Micros, record: Record | None) -> None:
+        def on_record(place: int, then: Micros, record: Record | None) -> None:
             if record is not None and any(fault.place == place for fault in disk.missing()):
                 disk.repair(place, record)
                 self._carry_out(then, host, machine, machine.record_written(place))
@@ -246,10 +252,15 @@ class Recovery:
                     records = len(disk.durable) if machine.state is restart.State.VOTING else None
                     is_poll = machine.state is not restart.State.ASKING
                     self._queries.ask(
-                        now, host, peer, partial(recall, records), partial(answered, peer, records), is_poll=is_poll
+                        now,
+                        host,
+                        peer,
+                        partial(answer_query, records),
+                        partial(on_reply, peer, records),
+                        is_poll=is_poll,
                     )
                 case restart.AskRecord(peer, place, digest):
-                    self._queries.ask(now, host, peer, partial(self._find, digest), partial(given, place))
+                    self._queries.ask(now, host, peer, partial(self._find, digest), partial(on_record, place))
                 case restart.SetTimer(after_us):
                     self._scheduler.at(now + (_CUT_OFF_TICK_US if self._is_cut_off(host) else after_us), timeout)
                 case restart.Start():
@@ -284,21 +295,21 @@ class Recovery:
         return self._disks[peer.office_id].find(digest)
 
     def _release(self, now: Micros, host: OfficeHost) -> None:
-        # First its start, then what has waited.
+        # The office starts first, and then gets the inputs that have waited.
         waiting = list(host.inbox)
         host.inbox.clear()
         host.busy = False
         host.update_receiver()
         self._start(now, host)
-        for give in waiting:
-            host.enqueue(now, give)
+        for queued_input in waiting:
+            host.enqueue(now, queued_input)
 
     def _start(self, now: Micros, host: OfficeHost) -> None:
         """Record the start and the events of blocks that were stored but not reported, then start the office."""
         office, me = host.office, host.office_id
         assert office is not None
         height, reported = office.height, None
-        if self._found[me].may_promise:
+        if self._diagnoses[me].may_promise:
             reported, disk = self._reported[me], self._disks[me]
             if disk.has_fallen_back and height < reported and self._longest_sent[me] <= len(disk.durable):
                 # No peer has heard of these blocks, so no promise is lost: the office fetches them again.
@@ -312,7 +323,7 @@ class Recovery:
         host.crash(now)
         self._restart(now, host.office_id)
 
-    # ---- what the world reports - -----------------------------------------------------------------
+    # ---- events of the world ---------------------------------------------------------------------
 
     def reported(self, now: Micros, event: Event) -> None:
         """An office reported a block."""
@@ -325,7 +336,7 @@ class Recovery:
         self._queries.heard.stopped_at.setdefault(event.office, now)
 
     def _sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
-        """A message left an office that may promise."""
+        """Record a message of an office that is not quarantined."""
         me, records = host.office_id, len(host.disk.durable)
         if records > self._longest_sent[me]:
             self._wake(now, me)
@@ -334,7 +345,7 @@ class Recovery:
         self._queries.heard.sent(now, me, receivers, arrivals, records, host.start_number)
 
     def drop_on_closed_links(self, now: Micros) -> None:
-        """Messages under way on closed lines are lost."""
+        """Drop the messages in flight on closed links."""
         network = self._network
         self._queries.heard.lose(now, lambda sender, receiver: network.link(sender, receiver).is_open)
 
@@ -342,11 +353,11 @@ class Recovery:
 
     def common_height(self, office: OfficeId) -> Height | None:
         """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
-        heights = {
-            host.office.height if host.office is not None and host.is_free else None
-            for one, host in self._hosts.items()
-            if self._found[one].may_promise and (one != office or host.office is not None)
-        }
+        heights: set[Height | None] = set()
+        for code, host in self._hosts.items():
+            is_own_and_down = code == office and host.office is None
+            if self._diagnoses[code].may_promise and not is_own_and_down:
+                heights.add(host.office.height if host.office is not None and host.is_free else None)
         return heights.pop() if len(heights) == 1 else None
 
     def renew_key(self, now: Micros, renewal: Renewal) -> None:

@@ -1,11 +1,11 @@
-"""Plays the emergency clause: offices without a quorum sign the last block and the new members, and begin anew.
+"""Simulates the emergency clause: offices that lost their quorum sign the last block and new members, and start anew.
 
 The offices that are *present* run on the ledger of the office that refounds, and reach it over open links. The last
 block is the newest that one of them has. Each new member gets those blocks, and one more with the signatures. It keeps
 its own entries, forgets its votes, and from then on hears only offices of the new ledger, as under a new network name.
 An office that the new members admit later moves in the same way.
 
-Not here: judging the signatures (`ipchain.office.state`), and the new consensus (`ipchain.consensus.renumbered`).
+Not here: verifying the signatures (`ipchain.office.state`), and the new consensus (`ipchain.consensus.renumbered`).
 """
 
 from collections.abc import Mapping, Sequence
@@ -93,7 +93,7 @@ class Refoundings:
         self.reported: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block of its ledger that each office has reported."""
         self._last_block_at: dict[OfficeId, Micros] = dict.fromkeys(hosts, 0)
-        self._reach: dict[OfficeId, tuple[bool, Micros]] = dict.fromkeys(hosts, (True, 0))
+        self._quorum_since: dict[OfficeId, tuple[bool, Micros]] = dict.fromkeys(hosts, (True, 0))
         """Whether each office reaches a quorum, and since when that is so."""
         changes = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, OfficeHalted)
         trace.listen(
@@ -107,45 +107,51 @@ class Refoundings:
     # ---- whether the clause applies --------------------------------------------------------------
 
     def look_soon(self, now: Micros) -> None:
-        """Offices or links have changed."""
-        self._world.at(now, self._look)
+        """Schedule a check of the quorums, because offices or links have changed."""
+        self._world.at(now, self._update_quorums)
 
-    def _look(self, now: Micros) -> None:
+    def _update_quorums(self, now: Micros) -> None:
         for code in self._hosts:
-            reaches = self._has_quorum(self._present(code))
-            if reaches != self._reach[code][0]:
-                self._reach[code] = (reaches, now)
+            reaches = self._has_quorum(self._find_reachable(code))
+            if reaches != self._quorum_since[code][0]:
+                self._quorum_since[code] = (reaches, now)
 
-    def _present(self, code: OfficeId) -> dict[OfficeId, Office]:
-        """The running offices of its ledger that this one reaches, also through others. It comes first."""
+    def _find_reachable(self, code: OfficeId) -> dict[OfficeId, Office]:
+        """Return this office and the running offices of its ledger that it reaches, directly or through others."""
         ledger, link = self._hosts[code].ledger, self._world.link
         running = {
             other: host.office
             for other, host in self._hosts.items()
             if host.office is not None and host.ledger == ledger and not host.is_paused
         }
-        found = [code] if code in running else []
-        for one in found:
-            found += [o for o in running if o not in found and link(one, o).is_open and link(o, one).is_open]
-        return {one: running[one] for one in found}
+        reached = [code] if code in running else []
+        for via in reached:  # a breadth-first search: the list grows during the loop
+            for peer in running:
+                if peer not in reached and link(via, peer).is_open and link(peer, via).is_open:
+                    reached.append(peer)
+        return {office: running[office] for office in reached}
 
     def _has_quorum(self, present: Mapping[OfficeId, Office]) -> bool:
-        voters = {code: one for code, one in present.items() if one.status.role not in {"quarantined", "halted"}}
+        voters = {
+            code: office for code, office in present.items() if office.status.role not in {"quarantined", "halted"}
+        }
         if not voters:
             return False
-        newest = max(voters.values(), key=lambda one: one.height)
+        newest = max(voters.values(), key=lambda office: office.height)
         members = newest.roster.at(newest.height)
         if self._model.rests_on_one(len(members)):
             return newest.status.leader in voters
-        return sum(one.weight for one in members.members if one.office in voters) >= self._model.quorum(
-            sum(members.weights)
-        )
+        present_weight = sum(member.weight for member in members.members if member.office in voters)
+        return present_weight >= self._model.quorum(sum(members.weights))
 
     def _refusal_of_time(self, now: Micros, present: Mapping[OfficeId, Office], after_us: Micros) -> str:
-        """Offices that reach each other have no quorum either if an entry waits all that time, as among liars."""
+        """Return a refusal unless the quorum has been lost for `after_us`.
+
+        Connected offices have no quorum either if an entry has been pending all that time, as with Byzantine members.
+        """
         code, office = next(iter(present.items()))
-        reaches, since = self._reach[code]
-        since = max(since, *(self._last_block_at[one] for one in present))
+        reaches, since = self._quorum_since[code]
+        since = max(since, *(self._last_block_at[member] for member in present))
         if not reaches:
             return "too-soon" if now - since < after_us else ""
         waits_us = 0 if office.waiting_since is None else self._hosts[code].local_time(now) - office.waiting_since
@@ -160,51 +166,65 @@ class Refoundings:
     # ---- the step --------------------------------------------------------------------------------
 
     def refound(self, now: Micros, on: date, step: str, act: Refound) -> str:
-        """Begin a new ledger. Returns the reason for a refusal, or nothing."""
+        """Begin a new ledger. Return the reason for a refusal, or an empty string."""
         clause = self._world.scenario.governance.settings.emergency
         assert clause is not None, step
-        self._look(now)
-        present = self._present(act.at_office)
+        self._update_quorums(now)
+        present = self._find_reachable(act.at_office)
         if not present:
             return "member-absent"
         if reason := self._refusal_of_time(now, present, clause.after_us):
             return reason
         holder = max(present, key=lambda code: len(blocks_of(self._hosts[code].records)))
         blocks = blocks_of(self._hosts[holder].records)
-        copies = {code: self._with_blocks(code, blocks) for code in present if self._reads(code, present[holder])}
+        copies = {
+            code: self._with_blocks(code, blocks) for code in present if self._can_read_schema(code, present[holder])
+        }
         members = present[holder].state.council.constitution.members
         signers = [code for code in clause.signers if code in copies and code in members]
         payload = encode(Refounding(blocks[-1].header.digest if blocks else GENESIS, act.members))
-        signed = {code: one for code in signers if (one := copies[code].endorse(act.at_office, step, REFOUND, payload))}
-        if len(signed) < clause.needed:
+        signatures = {}
+        for code in signers:
+            if signature := copies[code].endorse(act.at_office, step, REFOUND, payload):
+                signatures[code] = signature
+        if len(signatures) < clause.needed:
             return "too-few-signers"
         if not copies.keys() >= set(act.members):
             return "member-absent"
-        request = Endorsed(REFOUND, payload, tuple(sorted(one for one in signed.items() if one[0] != act.at_office)))
-        own = _written(copies[act.at_office].submit(now, on, step, request))
-        if not own:
+        endorsements = sorted((code, signature) for code, signature in signatures.items() if code != act.at_office)
+        request = Endorsed(REFOUND, payload, tuple(endorsements))
+        persisted = _list_persisted(copies[act.at_office].submit(now, on, step, request))
+        if not persisted:
             return "too-few-signers"  # the office that enters it has no key
-        (submission,) = own
+        (submission,) = persisted
         assert isinstance(submission, SubmissionRecord), submission
         host = self._hosts[act.at_office]
         batch = Batch(act.at_office, now, (submission.entry,))
-        (block,) = blocks_of(_written(without_consensus(host.config, blocks, [(batch, None)]).start(now)))
+        (block,) = blocks_of(_list_persisted(without_consensus(host.config, blocks, [(batch, None)]).start(now)))
         name, head, *_ = block.header.hex_digests
         began = Refounded(
-            act.at_office, step, act.at_office, host.ledger, len(blocks), head, name, act.members, tuple(sorted(signed))
+            act.at_office,
+            step,
+            act.at_office,
+            host.ledger,
+            len(blocks),
+            head,
+            name,
+            act.members,
+            tuple(sorted(signatures)),
         )
         self._ledgers[step] = _Ledger(began, (*blocks, block))
         host.inherited = (*host.inherited, submission)
         self._move(now, act.members, step)
         return ""
 
-    def _reads(self, code: OfficeId, holder: Office) -> bool:
+    def _can_read_schema(self, code: OfficeId, holder: Office) -> bool:
         schema = self._hosts[code].config.schema
         return schema is None or schema >= holder.state.settings.schema
 
     def _with_blocks(self, code: OfficeId, blocks: Sequence[BlockRecord]) -> Office:
         host = self._hosts[code]
-        return without_consensus(host.config, (*_own_entries(host), *blocks))
+        return without_consensus(host.config, (*_list_own_entries(host), *blocks))
 
     # ---- moving to the new ledger ----------------------------------------------------------------
 
@@ -226,11 +246,11 @@ class Refoundings:
         for host in moving:
             host.crash(now)
         for host in moving:
-            code, held = host.office_id, blocks_of(host.records)
-            pairs = enumerate(zip(held, blocks, strict=False))
-            shared = next((at for at, (own, new) in pairs if own.header != new.header), began.last_block)
+            code, old_blocks = host.office_id, blocks_of(host.records)
+            pairs = enumerate(zip(old_blocks, blocks, strict=False))
+            shared = next((height for height, (old, new) in pairs if old.header != new.header), began.last_block)
             self.reported[code] = min(self.reported[code], shared)
-            host.ledger, host.inherited = ledger, (*_own_entries(host), *blocks)
+            host.ledger, host.inherited = ledger, (*_list_own_entries(host), *blocks)
             host.config = replace(host.config, make_core=make_core)
             host.disk.erase()
             if self._recovery is not None:
@@ -241,14 +261,16 @@ class Refoundings:
             host.connect({code: (self._receivers if code in same else self._fences)[code] for code in self._hosts})
         # Messages that are under way to or from these offices belong to the old ledger.
         receivers = {*self._hosts.values(), *self._receivers.values()}
-        self._scheduler.remove(lambda one: one[1] in receivers and (one[1].office_id in offices or one[2] in offices))
+        self._scheduler.remove(
+            lambda entry: entry[1] in receivers and (entry[1].office_id in offices or entry[2] in offices)
+        )
         for code in offices:
             self._driver.restart_if_free(now, code)
 
 
-def _own_entries(host: OfficeHost) -> tuple[Record, ...]:
+def _list_own_entries(host: OfficeHost) -> tuple[Record, ...]:
     return tuple(record for record in host.records if isinstance(record, SubmissionRecord))
 
 
-def _written(effects: Sequence[Effect]) -> list[Record]:
+def _list_persisted(effects: Sequence[Effect]) -> list[Record]:
     return [effect.record for effect in effects if isinstance(effect, Persist)]

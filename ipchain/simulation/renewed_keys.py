@@ -1,4 +1,4 @@
-"""A consensus key that the consortium file replaces while the simulated offices are stopped."""
+"""Replaces an office's consensus key through the consortium file, while the simulated offices are stopped."""
 
 from collections.abc import Sequence
 

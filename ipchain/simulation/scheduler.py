@@ -22,7 +22,7 @@ BUCKET_BITS: Final = 13
 Action = Callable[[Micros], None]
 Entry = tuple[Micros, Any, Any, Any]
 
-_time: Final[Callable[[Entry], Micros]] = itemgetter(0)
+_get_time: Final[Callable[[Entry], Micros]] = itemgetter(0)
 
 
 class Stop(Exception):
@@ -32,15 +32,15 @@ class Stop(Exception):
 class Scheduler:
     """The pending messages and actions, in order of time. `serial` counts all entries ever scheduled."""
 
-    __slots__ = ("_acting", "_buckets", "_current", "_current_number", "_order", "now", "serial")
+    __slots__ = ("_bucket_numbers", "_buckets", "_current", "_current_number", "_running_serial", "now", "serial")
 
     def __init__(self) -> None:
         self.now: Micros = 0
         self.serial = 0
-        self._acting = 0
+        self._running_serial = 0
         self._buckets: dict[int, list[Any]] = {}
         """The fields of each bucket's entries in one flat list. Waiting tuples would be scattered over the memory."""
-        self._order: list[int] = []
+        self._bucket_numbers: list[int] = []
         self._current: list[Entry] = []
         self._current_number = -1
 
@@ -51,7 +51,7 @@ class Scheduler:
     def receive(self, time: Micros, action: Action, serial: int) -> None:
         """Run an action that is due."""
         self.now = time
-        self._acting = serial
+        self._running_serial = serial
         action(time)
 
     def put(self, time: Micros, host: Any, sender: Any, message: Any) -> None:
@@ -60,7 +60,7 @@ class Scheduler:
         entry = (time, host, sender, message)
         number = time >> BUCKET_BITS
         if number == self._current_number:
-            insort(self._current, entry, key=_time)
+            insort(self._current, entry, key=_get_time)
         elif number in self._buckets:
             self._buckets[number].extend(entry)
         else:
@@ -72,7 +72,7 @@ class Scheduler:
         for time, host in zip(times, hosts):  # noqa: B905 - a keyword makes the call twice as slow
             number = time >> BUCKET_BITS
             if number == current:
-                insort(self._current, (time, host, sender, message), key=_time)
+                insort(self._current, (time, host, sender, message), key=_get_time)
             elif number in buckets:
                 buckets[number].extend((time, host, sender, message))
             else:
@@ -81,27 +81,27 @@ class Scheduler:
 
     def _open(self, number: int, entry: Entry) -> None:
         self._buckets[number] = [*entry]
-        heappush(self._order, number)
+        heappush(self._bucket_numbers, number)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
         """Remove the unwanted entries and return them in order. Only actions may call this."""
         removed: list[Entry] = []
         for number, fields in self._buckets.items():
-            bucket = _in_order(fields)
+            bucket = _sort_bucket(fields)
             removed += filter(unwanted, bucket)
             self._buckets[number] = [field for entry in bucket if not unwanted(entry) for field in entry]
         # `run` is iterating over the current bucket, so replace its entries instead of deleting them.
-        running = next((place for place, entry in enumerate(self._current) if self._is_running(entry)), 0)
-        for place, entry in enumerate(self._current[running + 1 :], running + 1):
+        running = next((index for index, entry in enumerate(self._current) if self._is_running(entry)), 0)
+        for index, entry in enumerate(self._current[running + 1 :], running + 1):
             if unwanted(entry):
                 removed.append(entry)
-                self._current[place] = (entry[0], self, _nothing, 0)
+                self._current[index] = (entry[0], self, _do_nothing, 0)
         # Entries with equal times share a bucket, so the stable sort keeps their order.
-        return sorted(removed, key=_time)
+        return sorted(removed, key=_get_time)
 
     def _is_running(self, entry: Entry) -> bool:
         """True for the action that is running now."""
-        return entry[1] is self and entry[3] == self._acting
+        return entry[1] is self and entry[3] == self._running_serial
 
     def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
         """Work through everything until an action raises Stop.
@@ -109,11 +109,11 @@ class Scheduler:
         A message is given to `host.receive(time, sender, message)`; what it returns, unless empty, goes to
         `perform(host, time, effects)`.
         """
-        order = self._order
+        order = self._bucket_numbers
         buckets = self._buckets
         while order:
             number = self._current_number = heappop(order)
-            bucket = self._current = _in_order(buckets.pop(number))
+            bucket = self._current = _sort_bucket(buckets.pop(number))
             entries = iter(bucket)
             try:
                 for time, host, sender, message in entries:
@@ -148,8 +148,8 @@ class HeapScheduler(Scheduler):
     def put_all(self, times: list[Micros], hosts: tuple[Any, ...], sender: Any, message: Any) -> None:
         """As `Scheduler.put_all`."""
         first = self.serial + 1
-        for place, time in enumerate(times):
-            heappush(self._heap, (time, first + place, hosts[place], sender, message))
+        for index, time in enumerate(times):
+            heappush(self._heap, (time, first + index, hosts[index], sender, message))
         self.serial += len(times)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
@@ -165,7 +165,7 @@ class HeapScheduler(Scheduler):
         return removed
 
     def first_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
-        """The time of the first such entry, which must exist. It costs by the entries before that one."""
+        """Return the time of the first such entry, which must exist. The cost grows with the entries before it."""
         heap, passed = self._heap, []
         while not is_wanted((heap[0][0], *heap[0][2:])):
             passed.append(heappop(heap))
@@ -197,15 +197,15 @@ class HeapScheduler(Scheduler):
                     perform(host, time, effects)
 
 
-def _in_order(fields: list[Any]) -> list[Entry]:
+def _sort_bucket(fields: list[Any]) -> list[Entry]:
     """The entries of a bucket, sorted by time."""
     if len(fields) == 4:
         return [(fields[0], fields[1], fields[2], fields[3])]
     field = iter(fields)
     entries = list(zip(field, field, field, field))  # noqa: B905 - a keyword makes the call twice as slow
-    entries.sort(key=_time)
+    entries.sort(key=_get_time)
     return entries
 
 
-def _nothing(_now: Micros) -> None:
+def _do_nothing(_now: Micros) -> None:
     """Replaces a removed entry."""

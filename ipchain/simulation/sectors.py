@@ -48,33 +48,35 @@ class Sectors:
 
     def copy(self) -> "Sectors":
         """An independent copy."""
-        other = Sectors()
-        other._records, other._hashes, other.witness = list(self._records), list(self._hashes), self.witness
-        return other
+        duplicate = Sectors()
+        duplicate._records = list(self._records)
+        duplicate._hashes = list(self._hashes)
+        duplicate.witness = self.witness
+        return duplicate
 
     # ---- write and read --------------------------------------------------------------------------
 
-    def put(self, one: RecordLink, body: bytes) -> None:
+    def put(self, link: RecordLink, body: bytes) -> None:
         """Append or overwrite a record and its hashes."""
-        at = one.place - 1
-        sectors = _sectors_of(one, body)
+        at = link.place - 1
+        sectors = _split_into_sectors(link, body)
         if at == len(self._records):
             self._records.append(sectors)
         else:
             self._records[at] = sectors
-        self._enter(at, bytes([one.kind]) + one.digest + one.chain)
+        self._write_hashes(at, bytes([link.kind]) + link.digest + link.chain)
 
-    def put_torn(self, one: RecordLink, body: bytes, stream: RandomStream) -> None:
+    def put_torn(self, link: RecordLink, body: bytes, stream: RandomStream) -> None:
         """Append a record during a power cut: each of its sectors may be lost."""
-        arrive = [sector if stream.happens(1, 2) else BLANK for sector in _sectors_of(one, body)]
+        arrive = [sector if stream.happens(1, 2) else BLANK for sector in _split_into_sectors(link, body)]
         self._records.append(tuple(arrive))
-        hashes = bytes([one.kind]) + one.digest + one.chain
-        self._enter(one.place - 1, hashes if stream.happens(1, 2) else bytes(_HASHES_BYTES))
+        hashes = bytes([link.kind]) + link.digest + link.chain
+        self._write_hashes(link.place - 1, hashes if stream.happens(1, 2) else bytes(_HASHES_BYTES))
 
-    def put_nothing(self, one: RecordLink) -> None:
+    def put_nothing(self, link: RecordLink) -> None:
         """Append a record whose space was allocated but never written."""
         self._records.append((BLANK,))
-        self._enter(one.place - 1, bytes(_HASHES_BYTES))
+        self._write_hashes(link.place - 1, bytes(_HASHES_BYTES))
 
     def cut(self, last: int) -> None:
         """Truncate after this position."""
@@ -94,11 +96,11 @@ class Sectors:
             written = Written(place, kind, raw[_HEAD_BYTES : _HEAD_BYTES + length], digest, before)
             sector, row = divmod(place - 1, _HASHES_PER_SECTOR)
             hashes = self._hashes[sector][row * _HASHES_BYTES : (row + 1) * _HASHES_BYTES]
-            kept = SecondCopy(place, hashes[0], hashes[1 : 1 + DIGEST_BYTES], hashes[1 + DIGEST_BYTES :])
-            yield Entry(place, written, kept)
+            second_copy = SecondCopy(place, hashes[0], hashes[1 : 1 + DIGEST_BYTES], hashes[1 + DIGEST_BYTES :])
+            yield Entry(place, written, second_copy)
 
-    def _enter(self, at: int, hashes: bytes) -> None:
-        sector, row = divmod(at, _HASHES_PER_SECTOR)
+    def _write_hashes(self, index: int, hashes: bytes) -> None:
+        sector, row = divmod(index, _HASHES_PER_SECTOR)
         if sector == len(self._hashes):
             self._hashes.append(BLANK)
         before = self._hashes[sector]
@@ -113,12 +115,12 @@ class Sectors:
             return 0
         match how:
             case "corrupt":
-                return self._rot(stream)
+                return self._flip_bits(stream)
             case "zeroed":
-                self._replace(self._somewhere(stream), BLANK)
+                self._replace(self._pick_address(stream), BLANK)
                 return 1
             case "stale":
-                return self._stay_old(stream)
+                return self._lose_hash_writes(stream)
             case "misdirected":
                 return self._misdirect(stream)
             case "unwitnessed":
@@ -127,18 +129,18 @@ class Sectors:
             case _:
                 assert_never(how)
 
-    def _somewhere(self, stream: RandomStream) -> Address:
-        at = stream.below(len(self._records))
-        return at, stream.below(len(self._records[at]))
+    def _pick_address(self, stream: RandomStream) -> Address:
+        index = stream.below(len(self._records))
+        return index, stream.below(len(self._records[index]))
 
     def _replace(self, address: Address, content: bytes) -> None:
-        at, which = address
-        sectors = self._records[at]
-        self._records[at] = (*sectors[:which], content, *sectors[which + 1 :])
+        record_index, sector_index = address
+        sectors = self._records[record_index]
+        self._records[record_index] = (*sectors[:sector_index], content, *sectors[sector_index + 1 :])
 
-    def _rot(self, stream: RandomStream) -> int:
-        """One to eight bits of a sector are flipped."""
-        address = self._somewhere(stream)
+    def _flip_bits(self, stream: RandomStream) -> int:
+        """Flip one to eight bits of a sector."""
+        address = self._pick_address(stream)
         content = bytearray(self._records[address[0]][address[1]])
         used = max(1, len(content.rstrip(b"\0")))  # a flipped bit in the padding would do no damage
         for bit in stream.sample(range(8 * used), stream.between(1, 8)):
@@ -146,27 +148,27 @@ class Sectors:
         self._replace(address, bytes(content))
         return 1
 
-    def _stay_old(self, stream: RandomStream) -> int:
+    def _lose_hash_writes(self, stream: RandomStream) -> int:
         """Undo the last writes to one sector of hashes."""
-        at = stream.below(len(self._hashes))
-        rows = len(self._hashes[at].rstrip(b"\0")) // _HASHES_BYTES
-        kept = stream.below(max(1, rows))
-        self._hashes[at] = self._hashes[at][: kept * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
+        sector = stream.below(len(self._hashes))
+        rows = len(self._hashes[sector].rstrip(b"\0")) // _HASHES_BYTES
+        surviving_rows = stream.below(max(1, rows))
+        self._hashes[sector] = self._hashes[sector][: surviving_rows * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
         return 1
 
     def _misdirect(self, stream: RandomStream) -> int:
         """Write one sector to the address of another, which damages both."""
-        meant, hit = self._somewhere(stream), self._somewhere(stream)
-        content = self._records[meant[0]][meant[1]]
-        self._replace(meant, BLANK)
-        if hit == meant:
+        intended, overwritten = self._pick_address(stream), self._pick_address(stream)
+        content = self._records[intended[0]][intended[1]]
+        self._replace(intended, BLANK)
+        if overwritten == intended:
             return 1
-        self._replace(hit, content)
+        self._replace(overwritten, content)
         return 2
 
 
-def _sectors_of(one: RecordLink, body: bytes) -> tuple[bytes, ...]:
-    raw = one.before + one.digest + bytes([one.kind]) + len(body).to_bytes(_LENGTH_BYTES, "big") + body
+def _split_into_sectors(link: RecordLink, body: bytes) -> tuple[bytes, ...]:
+    raw = link.before + link.digest + bytes([link.kind]) + len(body).to_bytes(_LENGTH_BYTES, "big") + body
     return tuple(
         raw[begin : begin + SECTOR_BYTES].ljust(SECTOR_BYTES, b"\0") for begin in range(0, len(raw), SECTOR_BYTES)
     )

@@ -30,27 +30,29 @@ class Receiver(Protocol):
 class ServiceQueue:
     """Receives the messages for one office. `processing_us` is the time for each."""
 
-    __slots__ = ("_extra_us", "_free_at", "_held", "_inside", "_processing_us", "_scheduler", "office_id")
+    __slots__ = ("_extra_us", "_free_at", "_processing_us", "_receiver", "_scheduler", "_slowed_count", "office_id")
 
     def __init__(self, scheduler: Scheduler, office_id: OfficeId, inside: Receiver, processing_us: Micros) -> None:
         self.office_id = office_id
         self._scheduler = scheduler
-        self._inside = inside
+        self._receiver = inside
         self._processing_us = processing_us
         self._free_at: Micros = 0
         self._extra_us: Micros = 0
-        self._held = 0
+        self._slowed_count = 0
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Deliver the message after those before it, and after its own processing time."""
         if self._free_at < now:  # noqa: PLR1730 - `max` is a slow call
             self._free_at = now
         self._free_at += self._processing_us + self._extra_us
-        self._held += self._extra_us > 0
-        self._scheduler.put(self._free_at, self._inside, sender, message)
+        self._slowed_count += self._extra_us > 0
+        self._scheduler.put(self._free_at, self._receiver, sender, message)
         return NOTHING
 
     def slow_down(self, each_us: Micros) -> int:
         """Set the extra time per message. Returns how many messages were slowed since the last call."""
-        held, self._held, self._extra_us = self._held, 0, each_us
-        return held
+        slowed_count = self._slowed_count
+        self._slowed_count = 0
+        self._extra_us = each_us
+        return slowed_count

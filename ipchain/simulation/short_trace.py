@@ -20,12 +20,12 @@ from ipchain.scenario.model import Scenario
 from ipchain.trace import EntriesRepeated, EntryExecuted, Event, Trace
 from ipchain.trace.copies import FirstReports
 
-_OF_A_LOAD: Final = frozenset({"register", "extend", "answer", "assign", "license", "renew"})
+_LOAD_VERBS: Final = frozenset({"register", "extend", "answer", "assign", "license", "renew"})
 _REMEMBERED_BLOCKS: Final = 16
 
 
-class _Shown(Struct, frozen=True):
-    """A block as the trace shows it, with the places that every office reports in full, and those that one does."""
+class _ReportedBlock(Struct, frozen=True):
+    """A block that the trace already has, with the indexes that all offices, or single ones, report in full."""
 
     block: BlockExecuted
     for_all: list[int]
@@ -36,17 +36,24 @@ class ShortTrace:
     """Makes `trace` a short one."""
 
     def __init__(self, scenario: Scenario, trace: Trace) -> None:
-        named = (*(step.right for step in scenario.steps), *(right for one in scenario.holdings for right in one.named))
-        self._named = {right.partition("/")[0] for right in named}
+        named = (
+            *(step.right for step in scenario.steps),
+            *(right for holding in scenario.holdings for right in holding.named),
+        )
+        self._named_rights = {right.partition("/")[0] for right in named}
         self._first = FirstReports()
-        self._shown: dict[Height, _Shown] = {}
+        self._reported: dict[Height, _ReportedBlock] = {}
         trace.listen({EntryExecuted: (self._first.observe,)})
         trace.is_short = True
 
     def events(self, block: BlockExecuted) -> Iterator[Event]:
         """The events for the entries of a block, in their order."""
-        shown, count, start = self._as_shown(block), len(block.receipts), 0
-        for index in range(count) if shown is None else sorted({*shown.for_all, *shown.for_one[block.office]}):
+        reported = self._match_first_reports(block)
+        count = len(block.receipts)
+        in_full = range(count) if reported is None else sorted({*reported.for_all, *reported.for_one[block.office]})
+
+        start = 0
+        for index in in_full:
             if start < index:
                 yield EntriesRepeated(block.office, block.height, start, index - start)
             yield block.report(index)
@@ -54,20 +61,25 @@ class ShortTrace:
         if start < count:
             yield EntriesRepeated(block.office, block.height, start, count - start)
 
-    def _as_shown(self, block: BlockExecuted) -> _Shown | None:
-        """None unless the first reports at this height tell exactly these entries and receipts."""
-        shown, first = self._shown.get(block.height), self._first.blocks[block.height]
-        if shown is not None and (shown.block.receipts, shown.block.entries) == (block.receipts, block.entries):
-            return shown
-        if len(first) != len(block.receipts) or any(one != block.report(one.index, one.office) for one in first):
+    def _match_first_reports(self, block: BlockExecuted) -> _ReportedBlock | None:
+        """Return None unless the first reports at this height have exactly these entries and receipts."""
+        reported, first_reports = self._reported.get(block.height), self._first.blocks[block.height]
+        if reported is not None and (reported.block.receipts, reported.block.entries) == (
+            block.receipts,
+            block.entries,
+        ):
+            return reported
+        if len(first_reports) != len(block.receipts):
             return None
-        shown = self._shown[block.height] = _Shown(block, [], defaultdict(list))
-        if len(self._shown) > _REMEMBERED_BLOCKS:
-            del self._shown[next(iter(self._shown))]
-        for one in first:
-            if one.verb not in _OF_A_LOAD or one.right.partition("/")[0] in self._named:
-                shown.for_all.append(one.index)
-            action = read(block.entries[one.index]).action if one.verb == "extend" else None
-            for office in (one.signer, *(action.to if type(action) is Extend else ())):
-                shown.for_one[office].append(one.index)
-        return shown
+        if any(earlier != block.report(earlier.index, earlier.office) for earlier in first_reports):
+            return None
+        reported = self._reported[block.height] = _ReportedBlock(block, [], defaultdict(list))
+        if len(self._reported) > _REMEMBERED_BLOCKS:
+            del self._reported[next(iter(self._reported))]
+        for report in first_reports:
+            if report.verb not in _LOAD_VERBS or report.right.partition("/")[0] in self._named_rights:
+                reported.for_all.append(report.index)
+            action = read(block.entries[report.index]).action if report.verb == "extend" else None
+            for office in (report.signer, *(action.to if type(action) is Extend else ())):
+                reported.for_one[office].append(report.index)
+        return reported

@@ -1,7 +1,7 @@
 """The simulated world: one host per office, one network, and a virtual clock.
 
-The scenario and its seed decide everything that happens. The world does what the scenario driver asks and records a
-trace; the checkers judge it.
+The scenario and its seed determine everything that happens. The world does what the scenario driver asks and records
+a trace; the checkers judge it.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -166,7 +166,7 @@ class SimulatedWorld:
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. A KeyboardInterrupt ends the run early, and the trace says so."""
+        """Run the whole scenario. A KeyboardInterrupt ends the run early, and the trace says so."""
         with suppress(KeyboardInterrupt):
             self.begin(progress)
             self.play()
@@ -188,7 +188,7 @@ class SimulatedWorld:
             self.restart(0, office)
 
     def quiet_ledger(self) -> QuietLedger:
-        """This world as the skipper of its clock sees it."""
+        """Return the view of this world that `QuietSkipper` needs."""
         return QuietLedger(self.scenario, self.hosts, self._processors, self.network, self.trace)
 
     def play(self) -> None:
@@ -198,7 +198,7 @@ class SimulatedWorld:
                 self.scheduler.run(OfficeHost.carry_out)
 
     def end(self, ended: tuple[Micros, str] | None = None) -> None:
-        """Record the final state of every office. A run that was not played to its end counts as interrupted.
+        """Record the final state of every office. A run that did not reach its end counts as interrupted.
 
         `ended` says when and why, if the owner of a shared clock has stopped it.
         """
@@ -218,15 +218,17 @@ class SimulatedWorld:
         return {office: blocks_of(host.records) for office, host in self.hosts.items()}
 
     def copies(self) -> Mapping[OfficeId, Office]:
-        """The offices that are up."""
+        """Return the offices that are running."""
         return {code: host.office for code, host in self.hosts.items() if host.office is not None}
 
     def on_record(self) -> Mapping[Shape, int] | None:
-        """The records of all registers at the end, by shape. None if no running office has the longest ledger."""
-        furthest = max(self.copies().values(), key=lambda office: office.height, default=None)
-        if furthest is None or furthest.height < max(map(len, self.ledgers().values())):
+        """Count the records of all registers at the end, by shape. None if no running office has the longest ledger."""
+        most_advanced = max(self.copies().values(), key=lambda office: office.height, default=None)
+        if most_advanced is None or most_advanced.height < max(map(len, self.ledgers().values())):
             return None
-        return shapes(furthest.registers, tuple(self.hosts), self.driver.calendar.legal_date(self.trace.compact[-1][0]))
+        return shapes(
+            most_advanced.registers, tuple(self.hosts), self.driver.calendar.legal_date(self.trace.compact[-1][0])
+        )
 
     def listen(self, listeners: Listeners) -> None:
         """Add listeners to the trace."""
@@ -335,8 +337,8 @@ class SimulatedWorld:
             )
             effects = host.input_handler.submit(host.local_time(then), legal_date(then), reference, filed)
             on_accepted(then, host.office.knows(reference))
-            is_free = host.processor is None or is_date
-            return effects if is_free else self._processors[office].take_request(reference, filed, effects)
+            costs_nothing = host.processor is None or is_date
+            return effects if costs_nothing else self._processors[office].take_request(reference, filed, effects)
 
         # An office that was busy or paused reads the calendar before its inbox.
         is_date = type(request) is NewDay
@@ -357,7 +359,7 @@ class SimulatedWorld:
         host.enqueue(now, call)
 
     def upgrade(self, now: Micros, office: OfficeId, version: int, done: Action) -> None:
-        """Let the office read the schemas up to this one. If it has stopped for a schema, it is ended first."""
+        """Let the office read the schemas up to this one. If it has halted on a newer schema, it is stopped first."""
         host = self.hosts[office]
         host.config = replace(host.config, schema=version)
         if host.office is not None and not host.office.upgrade(version):
@@ -365,7 +367,7 @@ class SimulatedWorld:
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
-        """Answer a query at once from the office's own copy. Asked for a signature, a twin gives its own as well."""
+        """Answer a query at once from the office's copy. A Byzantine twin also answers a query for a signature."""
         host = self.hosts[office]
         assert host.office is not None
         answered(now, answer(host.office, self.ciphers[office], question))

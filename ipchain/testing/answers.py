@@ -1,6 +1,6 @@
-"""Shows the answers of runs in pytest's output. Tests that pass with a failed register are marked and counted.
+"""Prints the answers of runs in pytest's output. Tests that pass with a failed register are marked and counted.
 
-Tests hand their answers over as properties, so this works under xdist too.
+Tests pass their answers as user properties, so this works under xdist too.
 """
 
 from collections import Counter
@@ -16,7 +16,7 @@ if TYPE_CHECKING:  # pytest loads this module at every start
 _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "broken", "stalled")}
 """pytest's last line has these counts beside its own: `181 passed, 60 with a split register`."""
 
-_MOST_PER_FILE: Final = 3
+_MAX_ANSWERS_PER_FILE: Final = 3
 
 
 def properties(answer: "Answer | None") -> list[tuple[str, object]]:
@@ -28,8 +28,8 @@ def properties(answer: "Answer | None") -> list[tuple[str, object]]:
         return []
     texts = {"answer": answer.text(), "law": answer.law.en, "expected": answer.expected.en}
     lines = "\n".join(escape_controls(line) for _, line in first_lines(answer))
-    told = [(name, escape_controls(text)) for name, text in texts.items()]
-    return [*told, ("first_lines", lines), ("register", answer.register)]
+    escaped = [(name, escape_controls(text)) for name, text in texts.items()]
+    return [*escaped, ("first_lines", lines), ("register", answer.register)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,14 +57,14 @@ class Answers:
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Keep the answers of a test."""
-        for told in _told(report):
-            self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(told)
+        for answer in _read_answers(report):
+            self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(answer)
 
     def pytest_report_teststatus(
         self, report: pytest.TestReport
     ) -> tuple[str, str, tuple[str, dict[str, bool]]] | None:
         """Give a test that passed with a failed register a letter and a word of its own."""
-        failed = next((told for told in _told(report) if told.has_failed), None)
+        failed = next((answer for answer in _read_answers(report) if answer.has_failed), None)
         if failed is None or not report.passed:
             return None
         return "passed", "!", (f"PASSED {_COUNTED_AS[failed.register]}", {"yellow": True})
@@ -72,44 +72,50 @@ class Answers:
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
         """Print the answers. Under `-q` only failed registers are shown; they come last."""
         verbosity = terminalreporter.config.get_verbosity()
-        files = sorted((any(told.has_failed for told in every), name, every) for name, every in self._by_file.items())
+        files = sorted(
+            (any(answer.has_failed for answer in answers), name, answers) for name, answers in self._by_file.items()
+        )
         files = [file for file in files if file[0] or verbosity >= 0]
         if files:
             terminalreporter.section("what happened")
-        for has_failed, name, every in files:
-            for line in _lines(name, every, None if verbosity > 0 else _MOST_PER_FILE):
+        for has_failed, name, answers in files:
+            for line in _format_file_answers(name, answers, None if verbosity > 0 else _MAX_ANSWERS_PER_FILE):
                 terminalreporter.line(line, red=has_failed)
-            failed = [told for told in every if told.has_failed]
+            failed = [answer for answer in answers if answer.has_failed]
             # The test of a whole comparison repeats its runs.
-            for told in [told for told in failed if told.law] or failed:
-                terminalreporter.stats.setdefault(_COUNTED_AS[told.register], []).append(told.report)
+            failed_runs = [answer for answer in failed if answer.law]
+            for answer in failed_runs or failed:
+                terminalreporter.stats.setdefault(_COUNTED_AS[answer.register], []).append(answer.report)
 
 
-def _told(report: pytest.TestReport) -> Iterator[_RunAnswer]:
+def _read_answers(report: pytest.TestReport) -> Iterator[_RunAnswer]:
     """The answers among the properties of a test's call. Each has an `answer` and ends with `register`."""
-    found: dict[str, str] = {}
+    fields: dict[str, str] = {}
     for name, value in getattr(report, "user_properties", ()) if report.when == "call" else ():
         if name in ("answer", "law", "expected", "first_lines", "alert"):
-            found[name] = str(value)
-        elif name == "register" and "answer" in found and value in ("whole", *_COUNTED_AS):
-            yield _RunAnswer(report, register=str(value), **found)
-            found = {}
+            fields[name] = str(value)
+        elif name == "register" and "answer" in fields and value in ("whole", *_COUNTED_AS):
+            yield _RunAnswer(report, register=str(value), **fields)
+            fields = {}
 
 
-def _lines(file: str, every: Sequence[_RunAnswer], most: int | None) -> Iterator[str]:
+def _format_file_answers(file: str, answers: Sequence[_RunAnswer], limit: int | None) -> Iterator[str]:
     from ipchain.report.markdown import failures_among  # noqa: PLC0415 - see above
 
-    runs = sorted((told for told in every if told.law), key=lambda told: not told.has_failed)
-    for before, told in zip((None, *runs), runs[:most], strict=False):
-        is_repeated = before is not None and before.first_lines == told.first_lines
-        first, *others = (told.answer if is_repeated else told.first_lines or told.answer).split("\n")
-        yield f"{told.report.nodeid}: {first}"
-        yield from (f"  {line}" for line in others)
-        yield f"  {told.expected}"
-        if told.alert:
-            yield f"  {told.alert}"
-    if most is not None and len(runs) > most:
-        yield f"{file}: {len(runs) - most} more; -v shows them"
-    if len(runs) > 1 and (failures := Counter(told.register for told in runs if told.has_failed)):
+    runs = sorted((answer for answer in answers if answer.law), key=lambda answer: not answer.has_failed)
+    for previous, run in zip((None, *runs), runs[:limit], strict=False):
+        is_repeated = previous is not None and previous.first_lines == run.first_lines
+        text = run.answer if is_repeated else run.first_lines or run.answer
+        first_line, *other_lines = text.split("\n")
+        yield f"{run.report.nodeid}: {first_line}"
+        yield from (f"  {line}" for line in other_lines)
+        yield f"  {run.expected}"
+        if run.alert:
+            yield f"  {run.alert}"
+
+    if limit is not None and len(runs) > limit:
+        yield f"{file}: {len(runs) - limit} more; -v shows them"
+    failures = Counter(run.register for run in runs if run.has_failed)
+    if len(runs) > 1 and failures:
         yield f"{file}: {failures_among(failures, len(runs))}"
-    yield from (f"{told.report.nodeid}: {told.answer}" for told in every if not told.law)
+    yield from (f"{answer.report.nodeid}: {answer.answer}" for answer in answers if not answer.law)

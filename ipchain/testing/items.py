@@ -44,23 +44,23 @@ REGRESSIONS: Final = "regressions"
 """Scenarios in a folder of this name run first."""
 
 MOST_LINES: Final = 25
-_MOST_CHECKS: Final = 4
-"""Each has up to five lines; five more stand around them."""
-_MOST_TOGETHER: Final = 20
+_MAX_CHECKS: Final = 4
+"""Each check takes up to five lines, and five more surround them."""
+_MAX_COMPARISON_CHECKS: Final = 20
 
 
 def failure(
-    summary: Summary, word: VerdictWord, path: str, lines: Sequence[str], again: str, smallest: str = ""
+    summary: Summary, verdict: VerdictWord, path: str, lines: Sequence[str], command: str, shrunk_case: str = ""
 ) -> str:
-    """Why this run failed. `lines` are those of the scenario file, `again` is the command that makes the run again.
+    """Explain why a run failed. `lines` are those of the scenario file, and `command` reproduces the run.
 
-    `smallest` is the file of the smallest case that breaks the same, if there is one.
+    `shrunk_case` is the file of a minimal scenario that fails the same check, if there is one.
     """
-    return "\n".join(_failure(summary, word, path, lines, again, smallest))
+    return "\n".join(_write_failure_lines(summary, verdict, path, lines, command, shrunk_case))
 
 
 def smallest_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
-    """The file that `ipchain shrink` made of this scenario for one of these checks; nothing where there is none."""
+    """Return the file that `ipchain shrink` made of this scenario for one of these checks; empty if there is none."""
     for check in checks:
         for path in sorted(folder.glob(f"{check}-*{SUFFIX}")):
             if f"\n# From {scenario}{SUFFIX}, seed " in path.read_text(encoding="utf-8", errors="replace"):
@@ -68,31 +68,33 @@ def smallest_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
     return ""
 
 
-def failure_together(name: str, word: VerdictWord, unmet: Sequence[Check], again: str) -> str:
+def failure_together(name: str, verdict: VerdictWord, unmet: Sequence[Check], command: str) -> str:
     """Why a comparison failed as a whole: in how many runs each of these checks held."""
-    said = [escape_controls(f"{name}, all runs together: {_WORDS[word]}")]
-    for check in unmet[:_MOST_TOGETHER]:
-        held, tested = (sum(figures) for figures in zip(*((len(c.held), c.tested) for c in check.cells), strict=True))
-        said.append(
-            escape_controls(f"  {_WORDS[check.word]}  {check.id}: held in {held} of {tested} runs that tested it")
+    lines = [escape_controls(f"{name}, all runs together: {_VERDICT_LABELS[verdict]}")]
+    for check in unmet[:_MAX_COMPARISON_CHECKS]:
+        held_count = sum(len(cell.held) for cell in check.cells)
+        tested_count = sum(cell.tested for cell in check.cells)
+        label = _VERDICT_LABELS[check.word]
+        lines.append(
+            escape_controls(f"  {label}  {check.id}: held in {held_count} of {tested_count} runs that tested it")
         )
-    if len(unmet) > _MOST_TOGETHER:
-        said.append(f"  ... and {len(unmet) - _MOST_TOGETHER} more")
-    return "\n".join([*said, escape_controls(f"Reproduce: {again}")])
+    if len(unmet) > _MAX_COMPARISON_CHECKS:
+        lines.append(f"  ... and {len(unmet) - _MAX_COMPARISON_CHECKS} more")
+    return "\n".join([*lines, escape_controls(f"Reproduce: {command}")])
 
 
 def wishes(summary: Summary) -> Iterator[str]:
     """A sentence for everything that should hold and does not, or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
-            yield escape_controls(f"{_WORDS[check.verdict]} (should)  {check.id}: {check.observed}")
+            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.id}: {check.observed}")
 
 
-_WORDS: Final = {word: said.lower() for word, said in VERDICTS.items()}
+_VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICTS.items()}
 
 
-def _failure(
-    summary: Summary, word: VerdictWord, path: str, lines: Sequence[str], again: str, smallest: str
+def _write_failure_lines(
+    summary: Summary, verdict: VerdictWord, path: str, lines: Sequence[str], command: str, shrunk_case: str
 ) -> Iterator[str]:
     origin = summary.made_from
     cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
@@ -101,23 +103,23 @@ def _failure(
         yield escape_controls(summary.answer.text())
     ended = f". {ENDED[summary.ended]}" if summary.ended in ENDED else ""
     yield escape_controls(
-        f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}{ended}"
+        f"{origin.scenario}{cell}, seed {origin.seed}: {_VERDICT_LABELS[verdict]}, {how_many_hold(summary)}{ended}"
     )
-    wrong = [check for check in summary.checks if check.needs_attention]
+    unmet = [check for check in summary.checks if check.needs_attention]
     # Failed `must` checks come first, `should` checks last.
-    wrong.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
-    for check in wrong[:_MOST_CHECKS]:
+    unmet.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
+    for check in unmet[:_MAX_CHECKS]:
         yield from _check(check, path, lines)
-    if len(wrong) > _MOST_CHECKS:
-        yield f"  ... and {len(wrong) - _MOST_CHECKS} more"
-    known = f"; smallest case: {smallest}" if smallest else ""
-    yield escape_controls(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{known}")
-    yield escape_controls(f"Reproduce: {again}")
+    if len(unmet) > _MAX_CHECKS:
+        yield f"  ... and {len(unmet) - _MAX_CHECKS} more"
+    shrunk_note = f"; smallest case: {shrunk_case}" if shrunk_case else ""
+    yield escape_controls(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{shrunk_note}")
+    yield escape_controls(f"Reproduce: {command}")
 
 
 def _check(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
-    yield escape_controls(f"  {_WORDS[check.verdict]}{wish}  {check.id}")
+    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.id}")
     yield escape_controls(f"    required: {check.required}")
     yield escape_controls(f"    observed: {check.observed}")
     if check.first_bad_us is not None:
@@ -141,30 +143,32 @@ class ScenarioFile(pytest.File):
             return
         try:
             code = CodeAccess(allows_all=self.config.getoption("ipchain_allow_code"))
-            yield from self._items(load(_as_typed(self.path), code=code))
+            yield from self._items(load(_format_relative_path(self.path), code=code))
         except NothingToRun:
             return
         except IpchainError as error:
-            raise self.CollectError(_shortened(str(error).replace("--allow-code", "--ipchain-allow-code"))) from None
+            raise self.CollectError(
+                _truncate_message(str(error).replace("--allow-code", "--ipchain-allow-code"))
+            ) from None
 
     def _items(self, scenario: Scenario) -> Iterator[pytest.Item]:
         where: list[str] = self.config.getoption("ipchain_where")
-        asked: str = self.config.getoption("ipchain_seeds")
-        seeds = seeds_of(asked) if asked else ()
+        seeds_option: str = self.config.getoption("ipchain_seeds")
+        seeds = seeds_of(seeds_option) if seeds_option else ()
         comparing = scenario.compare
         if comparing is None:
-            # It has no cells, so a choice of cells does not choose it.
+            # It has no cells, so `--ipchain-where` excludes it.
             for seed in () if where else seeds or (scenario.seed,):
                 yield RunItem.of(self, f"{scenario.name}[seed={seed}]", scenario=scenario, seed=seed)
             return
         cells = cells_where(comparing, where)
         text = text_of(scenario)
-        played = {cell: cell_of(text, cell.choice) for cell in cells}
+        scenarios = {cell: cell_of(text, cell.choice) for cell in cells}
         seeds = seeds or comparing.seeds
-        for cell, value in played.items():
+        for cell, value in scenarios.items():
             for seed in seeds:
                 yield RunItem.of(self, f"{cell.name}[seed={seed}]", scenario=value, seed=seed)
-        if any(not one.runs.is_all for value in played.values() for one in value.expect):
+        if any(not expectation.runs.is_all for variant in scenarios.values() for expectation in variant.expect):
             yield TogetherItem.of(self, "together", scenario=scenario, cells=cells, seeds=seeds)
 
 
@@ -189,11 +193,11 @@ class _ScenarioItem(pytest.Item):
         root = self.config.rootpath
         return REGRESSIONS in (self.path.relative_to(root) if self.path.is_relative_to(root) else self.path).parts
 
-    def fail(self, word: str, said: str) -> None:
+    def fail(self, verdict: str, message: str) -> None:
         """Fail the test, or skip it if it is not tested and `--ipchain-untested=skip` is set."""
-        if word == "not-tested" and self.config.getoption("ipchain_untested") == "skip":
-            pytest.skip(f"not tested\n{said}")
-        raise Unmet(said)
+        if verdict == "not-tested" and self.config.getoption("ipchain_untested") == "skip":
+            pytest.skip(f"not tested\n{message}")
+        raise Unmet(message)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], *args: Any, **how: Any) -> Any:
         """Show a verdict as text, and other exceptions with their traceback."""
@@ -215,34 +219,34 @@ class RunItem(_ScenarioItem):
         self.seed = seed
 
     def runtest(self) -> None:
-        """Play it and judge it."""
+        """Run the scenario and judge it."""
         result = runner.run(self.scenario, seed=self.seed, strict=self.config.getoption("ipchain_strict"))
         if result.interrupted:
             raise KeyboardInterrupt
         summary = summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None)
         # An incomplete run does not pass.
-        word = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
+        verdict = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
         self.user_properties += [
             ("ipchain", VERSION),
             ("seed", str(self.seed)),
-            ("verdict", word),
+            ("verdict", verdict),
             ("trace_sha256", summary.trace_sha256),
             *(("alert", alert.message) for alert in find_run_alerts(summary, "--ipchain-strict") if not alert.is_error),
             *properties(summary.answer),
         ]
         lines = result.scenario.source.decode(errors="replace").splitlines()
-        again = reproduce_run(summary, self.scenario.path)
-        if word != "holds":
+        command = reproduce_run(summary, self.scenario.path)
+        if verdict != "holds":
             broken = [check.id for check in summary.checks if check.verdict == "does-not-hold"]
             smallest = smallest_case(self.config.rootpath / REGRESSIONS, self.scenario.name, broken)
             if diagram := explanation(result):
                 self.add_report_section("call", "messages", diagram.text())
-            self.fail(word, failure(summary, word, self.scenario.path, lines, again, smallest))
+            self.fail(verdict, failure(summary, verdict, self.scenario.path, lines, command, smallest))
         locked = self.config.getoption("ipchain_lock")
-        if locked and (said := difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
-            raise Unmet(f"{said}\nReproduce: {again}")
+        if locked and (mismatch := difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
+            raise Unmet(f"{mismatch}\nReproduce: {command}")
         for wish in wishes(summary):
-            self.warn(WishUnmet(f"{wish}\nReproduce: {again}"))
+            self.warn(WishUnmet(f"{wish}\nReproduce: {command}"))
 
 
 class TogetherItem(_ScenarioItem):
@@ -255,8 +259,8 @@ class TogetherItem(_ScenarioItem):
         self.seeds = seeds
 
     def runtest(self) -> None:
-        """Play every cell with every seed, in this process: pytest already uses the others."""
-        made = comparison.compare(
+        """Run every cell with every seed, in this process: pytest already uses the other cores."""
+        result = comparison.compare(
             self.scenario,
             cells=[cell.choice for cell in self.cells],
             seeds=self.seeds,
@@ -264,16 +268,16 @@ class TogetherItem(_ScenarioItem):
             strict=self.config.getoption("ipchain_strict"),
             reader=short_reply,
         )
-        if made.ended == "interrupted":
+        if result.ended == "interrupted":
             raise KeyboardInterrupt
-        if (answer := comparison_summary(made, figures=()).answer) is not None:
+        if (answer := comparison_summary(result, figures=()).answer) is not None:
             self.user_properties += [("answer", escape_controls(answer.text())), ("register", answer.register)]
-        asked = [check for check in made.checks if not check.runs.is_all]
-        unmet = [check for check in asked if check.needed and check.word != "holds"]
+        partial_checks = [check for check in result.checks if not check.runs.is_all]
+        unmet = [check for check in partial_checks if check.needed and check.word != "holds"]
         if unmet:
             word = worst(check.word for check in unmet)
             self.fail(word, failure_together(self.scenario.name, word, unmet, self._again()))
-        for check in asked:
+        for check in partial_checks:
             if check.word != "holds":
                 self.warn(WishUnmet(failure_together(self.scenario.name, check.word, [check], self._again())))
 
@@ -286,13 +290,13 @@ class TogetherItem(_ScenarioItem):
         return shlex.join(words)
 
 
-def _as_typed(path: Path) -> str:
+def _format_relative_path(path: Path) -> str:
     """The path, relative to the working directory where possible."""
     here = Path.cwd()
     return os.fspath(path.relative_to(here) if path.is_relative_to(here) else path)
 
 
-def _shortened(text: str) -> str:
+def _truncate_message(text: str) -> str:
     lines = text.splitlines()
     if len(lines) <= MOST_LINES:
         return text

@@ -19,7 +19,7 @@ _HEAD: Final = re.compile(r"# Traces of ipchain (\S+)\. ")
 
 
 class Locked(NamedTuple):
-    """The trace hash of a test, and the version that played it; that is empty if the file does not say."""
+    """The trace hash of a test, and the version that produced it (empty if the file does not say)."""
 
     digest: str
     version: str
@@ -37,18 +37,18 @@ def read(root: Path) -> dict[str, Locked]:
         raise pytest.UsageError(f"{path} cannot be read: {error}") from None
     if any(line.startswith(("<<<<<<<", ">>>>>>>")) for line in lines):
         raise pytest.UsageError(f"{path} has the marks of a merge that was not finished; delete them")
-    found, version = {}, ""
+    hashes, version = {}, ""
     for line in lines:
         if head := _HEAD.match(line):
             version = head[1]
         elif not line.startswith("#") and "  " in line:
             digest, test = line.split("  ", 1)
-            found[test] = Locked(digest, version)
-    return found
+            hashes[test] = Locked(digest, version)
+    return hashes
 
 
 def check_writable(root: Path) -> None:
-    """Raises pytest.UsageError where the file cannot be written, before anything is played."""
+    """Raise pytest.UsageError if the file cannot be written, before any scenario runs."""
     read(root)
     try:
         writable(root / NAME, "another folder")
@@ -63,25 +63,25 @@ def difference(root: Path, test: str, digest: str) -> str:
         return f"{NAME} has no line for this run\n  played: {digest}\nIf that is meant: pytest --ipchain-update-lock"
     if known.digest == digest:
         return ""
-    what = f"another run than the one in {NAME}: {known.digest}\n  played: {digest}\n"
+    mismatch = f"another run than the one in {NAME}: {known.digest}\n  played: {digest}\n"
     if known.version in ("", VERSION):
-        return f"{what}If that is meant: pytest --ipchain-update-lock"
+        return f"{mismatch}If that is meant: pytest --ipchain-update-lock"
     return (
-        f"{what}The version has changed: ipchain {known.version} wrote this line, and this is {VERSION}.\n"
+        f"{mismatch}The version has changed: ipchain {known.version} wrote this line, and this is {VERSION}.\n"
         f"Trace hashes repeat only within a version. To keep the old run, pin ipchain=={known.version}.\n"
         "To accept the new run, review its results and CHANGELOG.md, then: pytest --ipchain-update-lock"
     )
 
 
 class Writer:
-    """Collects the hashes of what was played and writes them at the end; lines of other runs stay."""
+    """Collects the hashes of the runs and writes them at the end. The lines of other runs stay."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
         self._played: dict[str, Locked] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """Note the trace of a run that was played."""
+        """Record the trace hash of a finished run."""
         properties = dict(report.user_properties)
         if report.when == "call" and "trace_sha256" in properties and "scenario" not in properties:
             self._played[report.nodeid] = Locked(str(properties["trace_sha256"]), VERSION)
@@ -91,8 +91,8 @@ class Writer:
         if not self._played:
             return
         locked, lines = read(self._root) | self._played, []
-        for version in sorted({one.version for one in locked.values()}):
+        for version in sorted({entry.version for entry in locked.values()}):
             if version:
                 lines.append(f"# Traces of ipchain {version}. Written by pytest --ipchain-update-lock.")
-            lines += [f"{one.digest}  {test}" for test, one in sorted(locked.items()) if one.version == version]
+            lines += [f"{entry.digest}  {test}" for test, entry in sorted(locked.items()) if entry.version == version]
         (self._root / NAME).write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")

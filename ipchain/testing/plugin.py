@@ -83,8 +83,8 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
         return None
     from ipchain.testing.items import ScenarioFile  # noqa: PLC0415 - see above
 
-    made: pytest.Collector = ScenarioFile.from_parent(parent, path=file_path)
-    return made
+    collector: pytest.Collector = ScenarioFile.from_parent(parent, path=file_path)
+    return collector
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -97,9 +97,9 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
     """`ipchain.run`, which also notes answer, seed, verdict and trace hash in the JUnit file."""
     from ipchain.api import play  # noqa: PLC0415 - see above
 
-    def run(scenario: "Playable", **how: Any) -> "Result":
-        how.setdefault("strict", request.config.getoption("ipchain_strict"))
-        result = play.run(scenario, **how)
+    def run(scenario: "Playable", **options: Any) -> "Result":
+        options.setdefault("strict", request.config.getoption("ipchain_strict"))
+        result = play.run(scenario, **options)
         request.node.user_properties += [
             ("scenario", result.scenario.name),
             ("seed", str(result.seed)),

@@ -28,8 +28,8 @@ class Copies(Event, frozen=True):
     originals: Sequence[EntryExecuted]
 
     def one_by_one(self, now: Micros) -> list[tuple[Micros, Event]]:
-        """The office's own reports."""
-        return [(now, replace(one, office=self.office)) for one in self.originals]
+        """Return the reports as this office's own."""
+        return [(now, replace(report, office=self.office)) for report in self.originals]
 
 
 class FirstReports:
@@ -39,7 +39,7 @@ class FirstReports:
         self.blocks: defaultdict[Height, list[EntryExecuted]] = defaultdict(list)
 
     def observe(self, _now: Micros, event: Event) -> None:
-        """Keep a report if it is the first of its place."""
+        """Keep a report if it is the first of its entry."""
         if type(event) is EntryExecuted and event.index == len(self.blocks[event.height]):
             self.blocks[event.height].append(event)
 

@@ -1,4 +1,4 @@
-"""How late a live run was. A world measures it, and the checkers take it into account."""
+"""How far a live run fell behind its schedule. A world measures it, and the checkers take it into account."""
 
 from fractions import Fraction
 from typing import Final

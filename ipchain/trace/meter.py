@@ -1,6 +1,6 @@
-"""Bytes that no event tells: what offices add to their stores, and what they exchange with relayers.
+"""Counts the bytes that no event records: what offices add to their stores, and what they exchange with relayers.
 
-The readings are no events, so they are in neither the digest nor the journal. Only metrics read them.
+The readings are not events, so they are in neither the digest nor the journal. Only metrics read them.
 """
 
 from array import array
