@@ -27,49 +27,55 @@ from ipchain.trace import (
 )
 
 ACTIONS: Final = {rule.case.value: rule.action for rule in RECOVERY}
-"""What an office does in each state that `StoreOpened` can report from its disk."""
+"""The recovery action of an office for each state of its disk that `StoreOpened` can report."""
 
 
 class Heights:
-    """Ledger heights over time, fed with its `watches`. A restart resets the height to that on the disk."""
+    """Tracks each office's ledger height over time. Pass it the event types in `watches`.
 
-    __slots__ = ("_first", "_reached")
+    A restart resets an office's height to the height on its disk.
+    """
+
+    __slots__ = ("_first_commit_times", "_history")
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted, OfficeStarted)
 
     def __init__(self) -> None:
-        self._first: list[Micros] = []
-        self._reached: defaultdict[OfficeId, tuple[list[Micros], list[Height]]] = defaultdict(lambda: ([], []))
+        self._first_commit_times: list[Micros] = []  # index 0 is for height 1
+        self._history: defaultdict[OfficeId, tuple[list[Micros], list[Height]]] = defaultdict(lambda: ([], []))
 
     def observe(self, now: Micros, event: BlockCommitted | OfficeStarted) -> None:
-        """An office committed, or started with what it had."""
-        times, heights = self._reached[event.office]
+        """Record the height that an office committed or started with."""
+        times, heights = self._history[event.office]
         times.append(now)
         heights.append(event.height)
-        while len(self._first) < event.height and type(event) is BlockCommitted:
-            self._first.append(now)
+        while len(self._first_commit_times) < event.height and type(event) is BlockCommitted:
+            self._first_commit_times.append(now)
 
     @property
     def offices(self) -> tuple[OfficeId, ...]:
-        """Every office that was ever up, in the order of codes."""
-        return tuple(sorted(self._reached))
+        """Every office that was ever up, sorted by code."""
+        return tuple(sorted(self._history))
 
-    def greatest_at(self, at: Micros) -> Height:
-        """The greatest height committed anywhere up to and including this time; 0 if none."""
-        return bisect_right(self._first, at)
+    def greatest_at(self, time_us: Micros) -> Height:
+        """Return the greatest height committed anywhere up to and including this time, or 0 if there is none."""
+        return bisect_right(self._first_commit_times, time_us)
 
-    def of_office(self, office: OfficeId, at: Micros) -> Height:
-        """How far the office was at this moment; 0 for one that was never up."""
-        times, heights = self._reached.get(office, ((), ()))
-        place = bisect_right(times, at)
-        return heights[place - 1] if place else 0
+    def of_office(self, office: OfficeId, time_us: Micros) -> Height:
+        """Return the office's height at this time, or 0 if it had never been up."""
+        times, heights = self._history.get(office, ((), ()))
+        index = bisect_right(times, time_us)
+        return heights[index - 1] if index else 0
 
     def reached_at(self, office: OfficeId, height: Height, since: Micros = 0) -> Micros | None:
-        """When the office got this height (>= 1), unless it lost it again by `since`; None if it never did."""
-        times, heights = self._reached.get(office, ((), ()))
-        place = bisect_right(times, since)
-        while place and heights[place - 1] >= height:
-            place -= 1
-        return next((times[later] for later in range(place, len(times)) if heights[later] >= height), None)
+        """Return when the office reached this height (>= 1), or None if it never did.
+
+        Reaching the height does not count if the office had lost it again by the time `since`.
+        """
+        times, heights = self._history.get(office, ((), ()))
+        index = bisect_right(times, since)
+        while index and heights[index - 1] >= height:
+            index -= 1
+        return next((times[position] for position in range(index, len(times)) if heights[position] >= height), None)
 
 
 class Quarantine:
@@ -79,43 +85,43 @@ class Quarantine:
     all its blocks.
     """
 
-    __slots__ = ("_forgetful", "_told")
+    __slots__ = ("_quarantined", "_starting_with_loss")
     watches: Final[tuple[type[Event], ...]] = (OfficeStarted, StoreOpened)
 
     def __init__(self) -> None:
-        self._forgetful: set[OfficeId] = set()
-        self._told: set[OfficeId] = set()
+        self._quarantined: set[OfficeId] = set()
+        self._starting_with_loss: set[OfficeId] = set()
 
     def observe(self, event: OfficeStarted | StoreOpened) -> None:
         """Record the state of the store that an office reports at its start."""
         office = event.office
         if type(event) is StoreOpened and not event.may_vote:
-            self._forgetful.add(office)
+            self._quarantined.add(office)
             if ACTIONS.get(event.row) not in {Action.HALT, Action.REFUSE}:
-                self._told.add(office)  # the next `OfficeStarted` belongs to this start
+                self._starting_with_loss.add(office)  # the next `OfficeStarted` belongs to this start
         elif type(event) is StoreOpened:
-            self._told.discard(office)
-            self._forgetful.discard(office)
-        elif office in self._told:
-            self._told.discard(office)
+            self._starting_with_loss.discard(office)
+            self._quarantined.discard(office)
+        elif office in self._starting_with_loss:
+            self._starting_with_loss.discard(office)
         else:
-            self._forgetful.discard(office)
+            self._quarantined.discard(office)
 
     def __contains__(self, office: OfficeId) -> bool:
-        return office in self._forgetful
+        return office in self._quarantined
 
     @property
     def offices(self) -> tuple[OfficeId, ...]:
-        """All of them, sorted by code."""
-        return tuple(sorted(self._forgetful))
+        """The quarantined offices, sorted by code."""
+        return tuple(sorted(self._quarantined))
 
 
 Window = tuple[Micros, Micros]
-"""Half-open: from, until."""
+"""A period as (start, end). It includes the start and excludes the end."""
 
 
 class When(Struct, frozen=True):
-    """The modifiers of an expectation that say when it is judged. `during` and `after` name a fault or a step."""
+    """The modifiers of an expectation that say when it is checked. `during` and `after` name a fault or a step."""
 
     during: str | None = None
     after: str | None = None
@@ -125,14 +131,14 @@ class When(Struct, frozen=True):
 
     @property
     def is_always(self) -> bool:
-        """True when the whole run is meant."""
+        """Whether the expectation applies to the whole run."""
         return self.during is None and self.after is None and not self.outside_faults
 
 
 class Timeline:
-    """Beginnings and ends so far. Feed it with its `watches`."""
+    """Tracks when each fault and step began and ended. Pass it the event types in `watches`."""
 
-    __slots__ = ("_began", "_ended", "_faults", "completed", "ended_why")
+    __slots__ = ("_end_times", "_fault_start_times", "_start_times", "completed", "ended_why")
     watches: ClassVar[tuple[type[Event], ...]] = (
         CalendarJumped,
         FaultBegan,
@@ -143,50 +149,50 @@ class Timeline:
     )
 
     def __init__(self) -> None:
-        self._began: dict[str, Micros] = {}
-        self._ended: dict[str, Micros] = {}
-        self._faults: dict[str, Micros] = {}
+        self._start_times: dict[str, Micros] = {}
+        self._end_times: dict[str, Micros] = {}
+        self._fault_start_times: dict[str, Micros] = {}
         self.completed = False
         """True once the run has reached its planned end."""
         self.ended_why = ""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note what begins and ends."""
+        """Record the start or end of a step or fault, or the end of the run."""
         if type(event) is Requested:
             if event.step:
-                self._began.setdefault(event.request, event.due)
+                self._start_times.setdefault(event.request, event.due)
         elif type(event) is StepDecided:
-            self._began.setdefault(event.step, now)
-            self._ended.setdefault(event.step, now)
+            self._start_times.setdefault(event.step, now)
+            self._end_times.setdefault(event.step, now)
         elif type(event) is FaultBegan:
-            self._began.setdefault(event.fault, now)
-            self._faults[event.fault] = now
+            self._start_times.setdefault(event.fault, now)
+            self._fault_start_times[event.fault] = now
         elif type(event) is FaultEnded:
-            self._ended.setdefault(event.fault, now)
+            self._end_times.setdefault(event.fault, now)
         elif type(event) is RunEnded:
             self.completed = event.why == "completed"
             self.ended_why = event.why
 
     def began(self, name: str) -> Micros | None:
-        """When the fault began or the step was due; None when that never came."""
-        return self._began.get(name)
+        """Return when the fault began or the step was due, or None if that has not happened."""
+        return self._start_times.get(name)
 
     def ended(self, name: str) -> Micros | None:
-        """When the fault ended or the step was decided; None when that never came."""
-        return self._ended.get(name)
+        """Return when the fault ended or the step was decided, or None if that has not happened."""
+        return self._end_times.get(name)
 
     def last_fault_end(self) -> Micros | None:
-        """When the last fault so far ended; None when none has."""
-        return max((self._ended[name] for name in self._faults if name in self._ended), default=None)
+        """Return the latest time at which a fault ended, or None if none has ended."""
+        return max((self._end_times[name] for name in self._fault_start_times if name in self._end_times), default=None)
 
     def anchor(self, when: When) -> Micros | None:
-        """The moment that `after` means; None without `after`, or when it never came."""
+        """Return the time that `when.after` refers to, or None if it is not set or has not happened."""
         if when.after is None:
             return None
         return self.began(when.after) if when.after_edge == "starts" else self.ended(when.after)
 
     def missing(self, when: When) -> str:
-        """The fault or step that the check refers to and that never came; empty when all came."""
+        """Return the name of a fault or step that `when` refers to but that never happened. Empty if there is none."""
         if when.during is not None and self.began(when.during) is None:
             return when.during
         if when.after is not None and self.anchor(when) is None:
@@ -194,59 +200,63 @@ class Timeline:
         return ""
 
     def is_open(self, when: When, now: Micros) -> bool:
-        """True if the present moment is inside the check's window."""
+        """Return whether the current time is inside the check's window."""
         if when.during is not None and (self.began(when.during) is None or self.ended(when.during) is not None):
             return False
         if when.after is not None:
-            since = self.anchor(when)
-            if since is None or (when.within_us is not None and now >= since + when.within_us):
+            anchor_time = self.anchor(when)
+            if anchor_time is None or (when.within_us is not None and now >= anchor_time + when.within_us):
                 return False
-        return not (when.outside_faults and len(self._faults) > self._over())
+        return not (when.outside_faults and len(self._fault_start_times) > self._count_ended_faults())
 
     def faults(self, end: Micros) -> tuple[Window, ...]:
-        """The periods with at least one active fault, sorted and disjoint."""
-        spans = sorted((began, self._ended.get(name, end + 1)) for name, began in self._faults.items())
+        """Return the periods with at least one active fault, sorted and disjoint."""
+        spans = sorted((start, self._end_times.get(name, end + 1)) for name, start in self._fault_start_times.items())
         merged: list[Window] = []
-        for began, ended in spans:
-            if merged and began <= merged[-1][1]:
-                merged[-1] = (merged[-1][0], max(merged[-1][1], ended))
+        for span_start, span_end in spans:
+            if merged and span_start <= merged[-1][1]:
+                previous_start, previous_end = merged[-1]
+                merged[-1] = (previous_start, max(previous_end, span_end))
             else:
-                merged.append((began, ended))
+                merged.append((span_start, span_end))
         return tuple(merged)
 
     def windows(self, when: When, end: Micros) -> tuple[Window, ...]:
-        """The check's windows in a run that ended at `end`. Empty if a fault or step is `missing`."""
+        """Return the check's windows in a run that ended at `end`. Empty if a fault or step is `missing`."""
         if self.missing(when):
             return ()
-        first: Micros = 0
-        last = end + 1
+
+        window_start: Micros = 0
+        window_end = end + 1
         if when.during is not None:
-            first = max(first, self._began[when.during])
-            last = min(last, self._ended.get(when.during, last))
-        since = self.anchor(when)
-        if since is not None:
-            first = max(first, since)
-            last = last if when.within_us is None else min(last, since + when.within_us)
-        if first >= last:
+            window_start = max(window_start, self._start_times[when.during])
+            window_end = min(window_end, self._end_times.get(when.during, window_end))
+        anchor_time = self.anchor(when)
+        if anchor_time is not None:
+            window_start = max(window_start, anchor_time)
+            if when.within_us is not None:
+                window_end = min(window_end, anchor_time + when.within_us)
+
+        if window_start >= window_end:
             return ()
         if not when.outside_faults:
-            return ((first, last),)
-        return _without(first, last, self.faults(end))
+            return ((window_start, window_end),)
+        return _subtract_windows(window_start, window_end, self.faults(end))
 
-    def _over(self) -> int:
-        return sum(1 for name in self._faults if name in self._ended)
+    def _count_ended_faults(self) -> int:
+        return sum(1 for name in self._fault_start_times if name in self._end_times)
 
 
-def _without(first: Micros, last: Micros, holes: tuple[Window, ...]) -> tuple[Window, ...]:
+def _subtract_windows(start: Micros, end: Micros, holes: tuple[Window, ...]) -> tuple[Window, ...]:
     """Subtract sorted, disjoint holes from a window."""
-    left: list[Window] = []
-    for began, ended in holes:
-        if first < min(began, last):
-            left.append((first, min(began, last)))
-        first = max(first, ended)
-    if first < last:
-        left.append((first, last))
-    return tuple(left)
+    remaining: list[Window] = []
+    for hole_start, hole_end in holes:
+        if start < min(hole_start, end):
+            remaining.append((start, min(hole_start, end)))
+        start = max(start, hole_end)
+    if start < end:
+        remaining.append((start, end))
+    return tuple(remaining)
 
 
 class Ending:
@@ -261,14 +271,14 @@ class Ending:
         """Offices that cannot answer at the end."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note who is stopped, and the end."""
+        """Record an office that is stopped at the end, or the end of the run."""
         if type(event) is not LedgerShown:
             self._timeline.observe(now, event)
         elif not event.up:
             self.stopped[event.office] = None
 
     def cut_short(self, end: Micros) -> CheckResult | None:
-        """Why the check is not tested; None if the run reached its end."""
+        """Return a not-tested result if the run was cut short, or None if it reached its planned end."""
         if self._timeline.completed:
             return None
         return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))

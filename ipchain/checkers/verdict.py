@@ -18,11 +18,11 @@ from ipchain.structs import reads_old_pickles, replaceable
 from ipchain.trace import Event, Watcher
 
 TimedEvent = tuple[Micros, Event]
-"""One event with its moment."""
+"""An event with the time at which it happened."""
 
 
 observation_sentence: Final = Section(OBSERVED)
-"""Builds a finding."""
+"""Builds the `observed` sentence of a verdict from a key and its placeholder values."""
 
 
 class Finding(Enum):
@@ -61,7 +61,10 @@ class Verdict:
 
 
 class Checker(Protocol):
-    """Watches, then judges. `observe` takes constant time and is called only for the types in `watches`."""
+    """Observes the events of a run, then gives a verdict.
+
+    `observe` takes constant time and is called only for the types in `watches`.
+    """
 
     @property
     def id(self) -> str:
@@ -78,12 +81,12 @@ class Checker(Protocol):
         ...
 
     def verdict(self, end: Micros) -> Verdict:
-        """The judgement over everything seen, for a run that ended at `end`. May be called more than once."""
+        """Judge all events observed in a run that ended at `end`. May be called more than once."""
         ...
 
 
 class CheckResult(Struct, frozen=True):
-    """What was found: see `Verdict` for the fields."""
+    """The part of a `Verdict` that comes from the run. See `Verdict` for the fields."""
 
     finding: Finding
     observed: str
@@ -93,33 +96,33 @@ class CheckResult(Struct, frozen=True):
     evidence: tuple[TimedEvent, ...] = ()
 
 
-def verdict_on(expectation: Expectation, answer: CheckResult) -> Verdict:
+def verdict_on(expectation: Expectation, result: CheckResult) -> Verdict:
     """Combine an expectation and its result into a verdict."""
     return Verdict(
         id=expectation.id,
         kind=expectation.kind,
         severity=expectation.severity,
-        finding=answer.finding,
+        finding=result.finding,
         required=expectation.required,
-        observed=answer.observed,
-        checks=answer.checks,
-        first_bad_at=answer.first_bad_at,
-        offices=answer.offices,
+        observed=result.observed,
+        checks=result.checks,
+        first_bad_at=result.first_bad_at,
+        offices=result.offices,
         line=expectation.line,
         why=expectation.why,
         workstream=expectation.workstream,
-        evidence=answer.evidence,
+        evidence=result.evidence,
     )
 
 
 def untested(observed: str) -> CheckResult:
-    """The result of an untested check; `observed` gives the reason."""
+    """Build the result of a check that was not tested; `observed` gives the reason."""
     return CheckResult(Finding.NOT_TESTED, observed, checks=0)
 
 
 @replaceable
 class FirstBreak(Struct, frozen=True):
-    """The first time a statement did not hold: when, where, in one sentence, and the events that show it."""
+    """The first violation of a check: its time, the offices, a description, and the events that show it."""
 
     at: Micros
     offices: tuple[OfficeId, ...]
@@ -128,7 +131,7 @@ class FirstBreak(Struct, frozen=True):
 
 
 class CheckCount:
-    """Counts evaluations and keeps the first breach; later ones only follow from it."""
+    """Counts the evaluations of a check and keeps its first violation (`breach`). Later ones only follow from it."""
 
     __slots__ = ("breach", "checks", "held", "is_excused", "missed", "untested")
 
@@ -140,9 +143,9 @@ class CheckCount:
         self.missed = ""
         """A part of the test that never happened. It makes the whole guarantee not tested."""
         self.is_excused = False
-        """True if the guarantee itself says that it leaves out what it `missed`. Built in, it then counts as idle."""
+        """True if the guarantee itself excludes the `missed` part. A built-in guarantee then counts as idle."""
         self.held = ""
-        """How it held, when the guarantee has more than one way."""
+        """A description of how the guarantee held, if it can hold in more than one way."""
 
     def break_(
         self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[TimedEvent], **facts: object
@@ -155,13 +158,13 @@ class CheckCount:
 
 
 Handlers = Mapping[type[Event], Callable[[Micros, Any], None]]
-"""The `handlers` of a checker or a guarantee: what the trace calls for these kinds of event, in place of `observe`."""
+"""The optional `handlers` of a checker or guarantee: callbacks by event type, called instead of `observe`."""
 
 
-def handler_of(watcher: "Checker | Guarantee", kind: type[Event]) -> Watcher:
-    """What to call for events of this kind."""
+def handler_of(watcher: "Checker | Guarantee", event_type: type[Event]) -> Watcher:
+    """Return the watcher's handler for this event type, or its `observe` if it has none."""
     handlers: Handlers = getattr(watcher, "handlers", {})
-    return handlers.get(kind, watcher.observe)
+    return handlers.get(event_type, watcher.observe)
 
 
 class Guarantee(Protocol):
@@ -174,12 +177,12 @@ class Guarantee(Protocol):
 
     @property
     def watches(self) -> tuple[type[Event], ...]:
-        """The events it wants to see."""
+        """The event types to observe."""
         ...
 
     @property
     def tally(self) -> CheckCount:
-        """What it found so far."""
+        """Its evaluations and first violation so far."""
         ...
 
     def observe(self, now: Micros, event: Event) -> None:
