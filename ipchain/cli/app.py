@@ -26,7 +26,11 @@ from ipchain.sentences.visible_text import escape_controls
 
 
 class Verb(Struct, frozen=True):
-    """One verb: its function, help group, help line and exit codes. `exits` is empty if it has subcommands."""
+    """A top-level command, such as `run`.
+
+    `function` is its import path, and `group` its heading in the help. `exits` describes its exit codes, and is empty
+    if it has subcommands.
+    """
 
     name: str
     function: str
@@ -210,7 +214,7 @@ VERBS: Final = (
     ),
     Verb("schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenarios, summaries or events."),
 )
-"""In the order of `ipchain --help`."""
+"""All verbs, in the order of `ipchain --help`."""
 
 _DESCRIPTION: Final = """\
 ipchain is a consensus network simulator for intellectual-property offices.
@@ -227,136 +231,156 @@ TEN_LINES: Final = f"""\
 
 All commands: ipchain --help     One command: ipchain run --help"""
 
-_NARROWEST: Final = 20
-"""The minimum width. Wrapping help to a single column would not terminate."""
+_MIN_COLUMNS: Final = 20
+"""The minimum terminal width. Wrapping help to a single column would not terminate."""
 
-_BEFORE_THE_VERB: Final = ("-q", "--quiet", "-v", "-vv", "-vvv", "--verbose", "--json", "--no-color")
-_WITHOUT_VERB: Final = ("--help", "-h", "--version")
+_OPTIONS_BEFORE_VERB: Final = ("-q", "--quiet", "-v", "-vv", "-vvv", "--verbose", "--json", "--no-color")
+_OPTIONS_WITHOUT_VERB: Final = ("--help", "-h", "--version")
 
 _ALLOW_CODE: Final = "--allow-code"
-_LOAD_PLUGINS: Final = ("check", "explain", "run", "ask", "fuzz", "shrink", "explore", "replay")
-_ON_CODE: Final = f"{_ALLOW_CODE} lets a scenario run the Python files that it names. Read them first.\n\n"
-_ON_VARIABLES: Final = (
+_VERBS_THAT_LOAD_PLUGINS: Final = ("check", "explain", "run", "ask", "fuzz", "shrink", "explore", "replay")
+_ALLOW_CODE_HELP: Final = f"{_ALLOW_CODE} lets a scenario run the Python files that it names. Read them first.\n\n"
+_ENVIRONMENT_HELP: Final = (
     "Each option has an environment variable: --no-color is IPCHAIN_NO_COLOR, and so on. The option wins.\n\n"
 )
 
 MORE: Final = "\nMore: "
 """Separates a usage error from its hint."""
 
-_BUG: Final = "This is a bug in ipchain. Please report it with the lines above and with 'ipchain doctor --bug-report'."
+_BUG_MESSAGE: Final = (
+    "This is a bug in ipchain. Please report it with the lines above and with 'ipchain doctor --bug-report'."
+)
 
 
 def main(words: Sequence[str] | None = None) -> int:
     """Run the command (by default from `sys.argv`) and return its exit code."""
-    asked = tuple(sys.argv[1:] if words is None else words)
-    _never_fail_to_print(is_json="--json" in asked)
-    if shutil.get_terminal_size().columns < _NARROWEST or os.environ.get("COLUMNS") == "0":
-        os.environ["COLUMNS"] = str(_NARROWEST)
-    if not asked:
-        return _guarded(lambda: _say(TEN_LINES))
-    if asked == ("--version",):
-        return _guarded(lambda: _say(version_line()))
-    with _code_allowed(asked) as rest:
-        return _guarded(lambda: _dispatch(rest or ("--help",)), asked)
+    arguments = tuple(sys.argv[1:] if words is None else words)
+    _configure_output_streams(is_json="--json" in arguments)
+    if shutil.get_terminal_size().columns < _MIN_COLUMNS or os.environ.get("COLUMNS") == "0":
+        os.environ["COLUMNS"] = str(_MIN_COLUMNS)
+
+    if not arguments:
+        return _run_reporting_errors(lambda: _print_text(TEN_LINES))
+    if arguments == ("--version",):
+        return _run_reporting_errors(lambda: _print_text(version_line()))
+    with _apply_allow_code(arguments) as remaining_arguments:
+        return _run_reporting_errors(lambda: _dispatch(remaining_arguments or ("--help",)), arguments)
 
 
 @contextmanager
-def _code_allowed(asked: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
-    """The words without `--allow-code`, which every verb takes. Its variable is set meanwhile, also for workers."""
-    end = asked.index("--") if "--" in asked else len(asked)
-    if _ALLOW_CODE not in asked[:end]:
-        yield asked
+def _apply_allow_code(arguments: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    """Yield the arguments without `--allow-code`, which every verb accepts.
+
+    If the flag was given, its environment variable is set inside the context, so that worker processes inherit it.
+    """
+    options_end = arguments.index("--") if "--" in arguments else len(arguments)
+    if _ALLOW_CODE not in arguments[:options_end]:
+        yield arguments
         return
     from ipchain.scenario.files import ALLOW_CODE  # noqa: PLC0415 - `--version` does not need it
 
-    before, os.environ[ALLOW_CODE] = os.environ.get(ALLOW_CODE), "1"
+    previous_value = os.environ.get(ALLOW_CODE)
+    os.environ[ALLOW_CODE] = "1"
     try:
-        yield (*(word for word in asked[:end] if word != _ALLOW_CODE), *asked[end:])
+        options = [argument for argument in arguments[:options_end] if argument != _ALLOW_CODE]
+        yield (*options, *arguments[options_end:])
     finally:
         del os.environ[ALLOW_CODE]
-        os.environ.update({} if before is None else {ALLOW_CODE: before})
+        if previous_value is not None:
+            os.environ[ALLOW_CODE] = previous_value
 
 
-def _say(text: str) -> Exit:
+def _print_text(text: str) -> Exit:
     print(text)
     return Exit.HELD
 
 
-def _dispatch(asked: tuple[str, ...]) -> Exit:
-    words = _verb_first(asked)
-    _known(words[0])
-    if any(verb.name == words[0] and verb.group == "Real offices" for verb in VERBS):
-        require_linux(f"'ipchain {words[0]}'")
-    if any("latest" in word for word in words):
+def _dispatch(arguments: tuple[str, ...]) -> Exit:
+    arguments = _move_verb_first(arguments)
+    verb_name = arguments[0]
+    _check_verb(verb_name)
+    if any(verb.name == verb_name and verb.group == "Real offices" for verb in VERBS):
+        require_linux(f"'ipchain {verb_name}'")
+    if any("latest" in argument for argument in arguments):
         from ipchain.report.folder import behind_latest  # noqa: PLC0415 - few commands name a run
 
-        words = tuple(map(behind_latest, words))
-    return Exit(_parsed(words)() or Exit.HELD)
+        arguments = tuple(map(behind_latest, arguments))
+
+    command = _parsed(arguments)
+    return Exit(command() or Exit.HELD)
 
 
 @gc_paused()  # this imports the verb, and imports leave no garbage worth collecting
-def _parsed(words: tuple[str, ...]) -> Callable[[], Exit | None]:
-    """The verb's function with its arguments. Raises UsageError."""
+def _parsed(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
+    """Parse the command line, and return the verb's function with its arguments bound. Raises UsageError."""
     from cyclopts import App, CycloptsError, Group, Parameter  # noqa: PLC0415 - `--version` does not need it
 
     app = App(name="ipchain", version=version_line, help=_DESCRIPTION, help_format="plaintext")
-    groups = {name: Group(name, sort_key=at) for at, name in enumerate(dict.fromkeys(verb.group for verb in VERBS))}
+    group_names = dict.fromkeys(verb.group for verb in VERBS)
+    groups = {name: Group(name, sort_key=index) for index, name in enumerate(group_names)}
     app["--help"].group = app["--version"].group = Group("Options", sort_key=len(groups))
+
     for index, verb in enumerate(VERBS):
-        page: dict[str, Any] = {}
+        help_options: dict[str, Any] = {}
         if verb.exits:
-            page["help_epilogue"] = _ON_CODE * (verb.name in _LOAD_PLUGINS) + verb.exits
+            plugin_help = _ALLOW_CODE_HELP if verb.name in _VERBS_THAT_LOAD_PLUGINS else ""
+            help_options["help_epilogue"] = plugin_help + verb.exits
         if verb.name == "run":  # it has too many options to name the variable of each
-            page["help_epilogue"] = _ON_VARIABLES + page["help_epilogue"]
-            page["default_parameter"] = Parameter(show_env_var=False)
-        app.command(verb.function, name=verb.name, group=groups[verb.group], sort_key=index, help=verb.help, **page)
+            help_options["help_epilogue"] = _ENVIRONMENT_HELP + help_options["help_epilogue"]
+            help_options["default_parameter"] = Parameter(show_env_var=False)
+        app.command(
+            verb.function, name=verb.name, group=groups[verb.group], sort_key=index, help=verb.help, **help_options
+        )
+
     try:
-        command, bound, _ = app.parse_args(words, exit_on_error=False, print_error=False)
+        command, bound, _ = app.parse_args(arguments, exit_on_error=False, print_error=False)
     except CycloptsError as error:
         verb_help = " ".join(("ipchain", *(error.command_chain or ()), "--help"))
         raise UsageError(f"{' '.join(str(error).split())}{MORE}{verb_help}") from error
     return partial(command, *bound.args, **bound.kwargs)
 
 
-def _verb_first(asked: tuple[str, ...]) -> tuple[str, ...]:
-    """`ipchain -q run X` is `ipchain run -q X`."""
-    count = next((at for at, word in enumerate(asked) if word not in _BEFORE_THE_VERB), len(asked))
-    return (*asked[count : count + 1], *asked[:count], *asked[count + 1 :])
+def _move_verb_first(arguments: tuple[str, ...]) -> tuple[str, ...]:
+    """Move the verb in front of any output options: `ipchain -q run X` becomes `ipchain run -q X`."""
+    for index, argument in enumerate(arguments):
+        if argument not in _OPTIONS_BEFORE_VERB:
+            return (argument, *arguments[:index], *arguments[index + 1 :])
+    return arguments
 
 
-def _known(word: str) -> None:
+def _check_verb(argument: str) -> None:
     names = [verb.name for verb in VERBS]
-    if word in names or word in _WITHOUT_VERB:
+    if argument in names or argument in _OPTIONS_WITHOUT_VERB:
         return
-    if word.startswith("-"):
-        raise UsageError(f"a verb comes first, for example 'ipchain run'; {word} follows it{MORE}ipchain --help")
-    near = get_close_matches(word, names, n=1)
-    hint = f"; did you mean '{near[0]}'?" if near else f". Verbs: {', '.join(names)}."
-    raise UsageError(f"there is no verb '{word}'{hint}{MORE}ipchain --help")
+    if argument.startswith("-"):
+        raise UsageError(f"a verb comes first, for example 'ipchain run'; {argument} follows it{MORE}ipchain --help")
+    close_matches = get_close_matches(argument, names, n=1)
+    hint = f"; did you mean '{close_matches[0]}'?" if close_matches else f". Verbs: {', '.join(names)}."
+    raise UsageError(f"there is no verb '{argument}'{hint}{MORE}ipchain --help")
 
 
-def _guarded(act: Callable[[], Exit], asked: tuple[str, ...] = ()) -> Exit:
+def _run_reporting_errors(command: Callable[[], Exit], arguments: tuple[str, ...] = ()) -> Exit:
     try:
-        code = act()
+        exit_code = command()
         sys.stdout.flush()
     except Exception as error:  # noqa: BLE001 - every error gets its message and exit code here
-        return _report_error(error, asked)
+        return _report_error(error, arguments)
     except KeyboardInterrupt:
         _print_error("interrupted")
         return Exit.INTERRUPTED
-    return code
+    return exit_code
 
 
-def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
+def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
     match error:
         case InvariantViolation():
             return _report_bug()
         case ScenarioError():
-            return _wrong_scenario(error, asked)
+            return _report_scenario_error(error, arguments)
         case UsageError():
-            return _explained(error, Exit.USAGE)
+            return _report_expected_error(error, Exit.USAGE)
         case NothingToRun():
-            return _explained(error, Exit.NOTHING)
+            return _report_expected_error(error, Exit.NOTHING)
         case BrokenPipeError():
             # The pipe was closed (`ipchain list offices | head`). Suppress output, including the final flush.
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
@@ -364,12 +388,12 @@ def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
         case OSError(errno=errno.ENAMETOOLONG):
             # No file can have this name, so it is a usage error.
             name = str(error.filename)
-            told = UsageError(
+            usage_error = UsageError(
                 f"there is nothing called '{truncate(name)}': a name of {len(name):,} characters is too long"
             )
-            return _explained(told, Exit.USAGE)
+            return _report_expected_error(usage_error, Exit.USAGE)
         case ComputerError() | OSError():
-            return _explained(error, Exit.COMPUTER)
+            return _report_expected_error(error, Exit.COMPUTER)
         case MemoryError():
             _print_error("this computer does not have enough memory for this run")
             return Exit.COMPUTER
@@ -377,21 +401,21 @@ def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
             return _report_bug()
 
 
-def _explained(error: Exception, code: Exit) -> Exit:
+def _report_expected_error(error: Exception, exit_code: Exit) -> Exit:
     # Only notes and the hint get their own lines; line breaks in the user's text are escaped.
-    said, hint, more = str(error).partition(MORE)
-    lines = "\n  ".join(map(escape_controls, (said, *getattr(error, "__notes__", ()))))
-    _print_error(f"ipchain: {lines}{hint}{more}\n(exit {code.value})")
-    return code
+    message, separator, hint = str(error).partition(MORE)
+    lines = "\n  ".join(map(escape_controls, (message, *getattr(error, "__notes__", ()))))
+    _print_error(f"ipchain: {lines}{separator}{hint}\n(exit {exit_code.value})")
+    return exit_code
 
 
-def _wrong_scenario(error: ScenarioError, asked: tuple[str, ...]) -> Exit:
+def _report_scenario_error(error: ScenarioError, arguments: tuple[str, ...]) -> Exit:
     from ipchain.cli.diagnostics import print_problems  # noqa: PLC0415 - only a wrong scenario needs it
 
     print_problems(error.problems, "text")
     if not has_errors(error.problems):
         print("With --strict advice counts as an error, so nothing was run.", file=sys.stderr)
-    if "--json" in asked:
+    if "--json" in arguments:
         print_problems(error.problems, "json")
     elif os.environ.get("GITHUB_ACTIONS") == "true":
         print_problems(error.problems, "github")
@@ -399,7 +423,7 @@ def _wrong_scenario(error: ScenarioError, asked: tuple[str, ...]) -> Exit:
 
 
 def _report_bug() -> Exit:
-    _print_error(f"{traceback.format_exc()}\n{_BUG} (exit {Exit.OUR_FAULT.value})")
+    _print_error(f"{traceback.format_exc()}\n{_BUG_MESSAGE} (exit {Exit.OUR_FAULT.value})")
     return Exit.OUR_FAULT
 
 
@@ -408,10 +432,11 @@ def _print_error(text: str) -> None:
         print(escape_controls(line), file=sys.stderr)
 
 
-def _never_fail_to_print(*, is_json: bool) -> None:
-    """Escape characters that the output cannot encode. A file or pipe gets UTF-8 in place of a narrow code page.
+def _configure_output_streams(*, is_json: bool) -> None:
+    """Configure stdout and stderr so that printing never fails.
 
-    JSON has escapes of its own, and keeps the code page. Output to a closed stream (`>&-`) is discarded.
+    Characters that a stream cannot encode are escaped. A file or pipe gets UTF-8 instead of a narrow code page, except
+    for JSON, which has its own escapes. Output to a closed stream (`>&-`) is discarded.
     """
     if sys.stdout is None:
         sys.stdout = os.fdopen(os.open(os.devnull, os.O_WRONLY), "w")

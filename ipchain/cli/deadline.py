@@ -1,4 +1,4 @@
-"""When a command stops: at its time budget, or on a signal."""
+"""Stop a command when its time budget runs out, or when it receives a termination signal."""
 
 import signal
 from collections.abc import Iterator
@@ -15,30 +15,30 @@ from ipchain.scenario.yaml.values import duration
 
 
 def time_budget_us(text: str) -> Micros:
-    """Parse `--time-budget`. Raises UsageError."""
-    length = duration(text)
-    if isinstance(length, InvalidValue):
-        raise UsageError(f"--time-budget: {length.message}; {length.note}")
-    return length
+    """Parse `--time-budget` into microseconds. Raises UsageError."""
+    budget_us = duration(text)
+    if isinstance(budget_us, InvalidValue):
+        raise UsageError(f"--time-budget: {budget_us.message}; {budget_us.note}")
+    return budget_us
 
 
 class Deadline(Struct, frozen=True):
-    """When a command must not start any more runs. None: never."""
+    """The monotonic time after which a command starts no more runs. `at_ns` is None if there is no limit."""
 
     at_ns: int | None
 
     @staticmethod
     def after(budget_us: Micros | None) -> "Deadline":
-        """A deadline this much real time from now."""
+        """Create a deadline this much wall-clock time from now."""
         return Deadline(None if budget_us is None else monotonic_ns() + budget_us * 1000)
 
     def left_us(self) -> Micros | None:
-        """Microseconds left, at least 0; None without a deadline."""
+        """Return the microseconds left, at least 0, or None if there is no limit."""
         return None if self.at_ns is None else max(0, self.at_ns - monotonic_ns()) // 1000
 
     @property
     def is_over(self) -> bool:
-        """True when no more runs may start."""
+        """Whether the deadline has passed."""
         return self.at_ns is not None and monotonic_ns() >= self.at_ns
 
 
@@ -49,13 +49,14 @@ def terminated_like_interrupted() -> Iterator[None]:
     def interrupt(_number: int, _frame: FrameType | None) -> None:
         raise KeyboardInterrupt
 
-    endings = (getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name))  # Windows lacks one
-    before = {number: signal.getsignal(number) for number in endings}
-    heeded = {number: handler for number, handler in before.items() if handler is not signal.SIG_IGN}
-    for number in heeded:
+    # Windows has no SIGHUP.
+    signals = (getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name))
+    handlers = {number: signal.getsignal(number) for number in signals}
+    replaced_handlers = {number: handler for number, handler in handlers.items() if handler is not signal.SIG_IGN}
+    for number in replaced_handlers:
         signal.signal(number, interrupt)
     try:
         yield
     finally:
-        for number, handler in heeded.items():
+        for number, handler in replaced_handlers.items():
             signal.signal(number, handler)

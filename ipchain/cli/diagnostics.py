@@ -1,4 +1,4 @@
-"""Problems of scenario files on a terminal, for machines, and for GitHub Actions."""
+"""Print the problems found in scenario files as text, as JSON, or as GitHub Actions annotations."""
 
 import sys
 from collections.abc import Sequence
@@ -28,5 +28,6 @@ def print_problems(problems: Sequence[Problem], form: Format) -> None:
             for problem in problems:
                 print(escape_controls(problem.github()))
         case "text":
-            for line in render(problems).splitlines() if problems else ():
+            text = render(problems) if problems else ""
+            for line in text.splitlines():
                 print(escape_controls(line), file=sys.stderr)

@@ -26,8 +26,8 @@ from ipchain.sentences.visible_text import escape_controls
 State = Literal["fine", "advice", "stops"]
 
 _OLDEST_PYTHON: Final = (3, 11)
-_LEAST_FREE_BYTES: Final = 200_000_000
-_SETTINGS_SHOWN: Final = (
+_MIN_FREE_BYTES: Final = 200_000_000
+_REPORTED_VARIABLES: Final = (
     "NO_COLOR",
     "FORCE_COLOR",
     "TERM",
@@ -41,7 +41,10 @@ _SETTINGS_SHOWN: Final = (
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """The result of one check. `mend` is the suggested fix, if one is needed."""
+    """The result of one check. `found` is what was observed, and `mend` the suggested fix, if one is needed.
+
+    The state "stops" means that ipchain cannot run. The field names are the keys of the JSON output.
+    """
 
     subject: str
     state: State
@@ -56,35 +59,35 @@ def doctor(
     output: Output = PLAIN,
 ) -> Exit:
     """Check this computer and say how to fix it. Exit code 0, or 4 when something stops ipchain from running."""
-    findings = tuple(_examine(runs))
+    findings = tuple(_run_checks(runs))
     if output.json:
         print_json(msgspec.json.encode([asdict(finding) for finding in findings]))
     elif bug_report:
-        print(_for_a_report(findings))
+        print(_format_bug_report(findings))
     else:
-        for line in _for_people(findings, quiet=output.quiet):
+        for line in _format_lines(findings, quiet=output.quiet):
             print(line)
     return Exit.COMPUTER if any(finding.state == "stops" for finding in findings) else Exit.HELD
 
 
-def _examine(runs: Path) -> Iterable[Finding]:
-    yield _python()
+def _run_checks(runs: Path) -> Iterable[Finding]:
+    yield _check_python()
     yield Finding("ipchain", "fine", version_line())
-    yield from _packages()
-    yield _terminal()
-    yield _runs_folder(runs)
+    yield from _check_packages()
+    yield _check_terminal()
+    yield _check_runs_folder(runs)
     yield Finding("processors", "fine", f"{os.cpu_count() or 1}; 'ipchain run --jobs N' uses several")
-    yield _broker()
-    yield _settings()
+    yield _check_broker()
+    yield _check_environment()
 
 
-def _python() -> Finding:
+def _check_python() -> Finding:
     if sys.version_info >= _OLDEST_PYTHON:
         return Finding("python", "fine", python_line())
     return Finding("python", "stops", python_line(), "install Python 3.11 or newer")
 
 
-def _packages() -> Iterable[Finding]:
+def _check_packages() -> Iterable[Finding]:
     for name, version in dependencies().items():
         if version == "missing":
             yield Finding(f"package {name}", "stops", "missing", f"python -m pip install {name}")
@@ -92,63 +95,64 @@ def _packages() -> Iterable[Finding]:
             yield Finding(f"package {name}", "fine", version)
 
 
-def _terminal() -> Finding:
+def _check_terminal() -> Finding:
     columns = shutil.get_terminal_size().columns
     encoding = sys.stdout.encoding or "unknown"
-    kind = f"{columns} columns" if sys.stdout.isatty() else "not a terminal: plain lines, no colours"
+    description = f"{columns} columns" if sys.stdout.isatty() else "not a terminal: plain lines, no colours"
     if encoding.lower().replace("-", "") != "utf8":
-        mend = "set PYTHONUTF8=1; until then some letters are shown as escapes"
-        return Finding("terminal", "advice", f"{kind}, {encoding}", mend)
-    return Finding("terminal", "fine", f"{kind}, {encoding}")
+        remedy = "set PYTHONUTF8=1; until then some letters are shown as escapes"
+        return Finding("terminal", "advice", f"{description}, {encoding}", remedy)
+    return Finding("terminal", "fine", f"{description}, {encoding}")
 
 
-def _runs_folder(runs: Path) -> Finding:
-    nearest = next(folder for folder in (runs.absolute(), *runs.absolute().parents) if folder.exists())
-    mend = "choose another folder with --runs DIR or IPCHAIN_RUNS"
+def _check_runs_folder(runs: Path) -> Finding:
+    existing_folder = next(folder for folder in (runs.absolute(), *runs.absolute().parents) if folder.exists())
+    remedy = "choose another folder with --runs DIR or IPCHAIN_RUNS"
     try:
-        with tempfile.TemporaryFile(dir=nearest) as probe:
+        with tempfile.TemporaryFile(dir=existing_folder) as probe:
             probe.write(b"ipchain")
     except OSError as error:
-        return Finding("runs folder", "stops", f"{runs}: {error.strerror}", mend)
-    free = shutil.disk_usage(nearest).free
-    if free < _LEAST_FREE_BYTES:
-        return Finding("runs folder", "advice", f"{runs}: only {free // 1_000_000} MB free", f"make room, or {mend}")
-    return Finding("runs folder", "fine", f"{runs}: writable, {free // 1_000_000} MB free")
+        return Finding("runs folder", "stops", f"{runs}: {error.strerror}", remedy)
+    free_bytes = shutil.disk_usage(existing_folder).free
+    if free_bytes < _MIN_FREE_BYTES:
+        return Finding(
+            "runs folder", "advice", f"{runs}: only {free_bytes // 1_000_000} MB free", f"make room, or {remedy}"
+        )
+    return Finding("runs folder", "fine", f"{runs}: writable, {free_bytes // 1_000_000} MB free")
 
 
-def _broker() -> Finding:
+def _check_broker() -> Finding:
     try:
         require_linux("a broker")
     except ComputerError as error:
         return Finding("broker", "advice", str(error))
     try:
-        found = find_program()
+        program = find_program()
     except BrokerMissing as error:
         return Finding(
             "broker", "advice", "not found", f"{error.remedy}; only offices that are processes need a broker"
         )
     except UsageError as error:
         return Finding("broker", "advice", str(error))
-    return Finding("broker", "fine", str(found.path))
+    return Finding("broker", "fine", str(program.path))
 
 
-def _settings() -> Finding:
-    names = [*_SETTINGS_SHOWN, *sorted(name for name in os.environ if name.startswith("IPCHAIN_"))]
-    told = [f"{name}={os.environ[name]}" for name in names if name in os.environ]
-    return Finding(
-        "settings", "fine", f"{', '.join(told) or 'no variable set'}; a flag wins over its IPCHAIN_ variable"
-    )
+def _check_environment() -> Finding:
+    names = [*_REPORTED_VARIABLES, *sorted(name for name in os.environ if name.startswith("IPCHAIN_"))]
+    assignments = [f"{name}={os.environ[name]}" for name in names if name in os.environ]
+    variables = ", ".join(assignments) or "no variable set"
+    return Finding("settings", "fine", f"{variables}; a flag wins over its IPCHAIN_ variable")
 
 
-def _for_people(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
-    words = {"fine": "FINE", "advice": "ADVICE", "stops": "BLOCKING"}
+def _format_lines(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
+    labels = {"fine": "FINE", "advice": "ADVICE", "stops": "BLOCKING"}
     for finding in findings:
         if quiet and finding.state != "stops":
             continue
-        mend = f"  -> {finding.mend}" if finding.mend else ""
-        yield escape_controls(f"{words[finding.state]:<9} {finding.subject:<20} {finding.found}{mend}")
+        remedy = f"  -> {finding.mend}" if finding.mend else ""
+        yield escape_controls(f"{labels[finding.state]:<9} {finding.subject:<20} {finding.found}{remedy}")
 
 
-def _for_a_report(findings: Iterable[Finding]) -> str:
+def _format_bug_report(findings: Iterable[Finding]) -> str:
     rows = (f"{finding.state:<7} {finding.subject}: {finding.found}" for finding in findings)
     return "\n".join(("```text", *(escape_controls(row).replace("```", "'''") for row in rows), "```"))

@@ -1,4 +1,4 @@
-"""What the exit code of a command means, and which of several wins."""
+"""The exit codes of all commands, and their precedence when a command has several results."""
 
 from collections.abc import Iterable
 from enum import IntEnum
@@ -6,13 +6,13 @@ from typing import Final
 
 
 class Exit(IntEnum):
-    """The codes a script may rely on. They never change meaning."""
+    """The exit codes. Scripts may rely on them: they never change meaning."""
 
     HELD = 0
     """Every `must` expectation and every built-in guarantee holds; or the command did what it was asked."""
 
     NOT_HELD = 1
-    """At least one does not hold."""
+    """At least one `must` expectation or built-in guarantee does not hold."""
 
     USAGE = 2
     """Wrong usage or a wrong scenario; nothing was run."""
@@ -33,7 +33,7 @@ class Exit(IntEnum):
     """Stopped by the user; partial results are kept and marked."""
 
 
-_STRONGEST_FIRST: Final = (
+_MOST_SEVERE_FIRST: Final = (
     Exit.OUR_FAULT,
     Exit.COMPUTER,
     Exit.INTERRUPTED,
@@ -48,10 +48,10 @@ _KEPT_BY_EXIT_ZERO: Final = (Exit.USAGE, Exit.COMPUTER, Exit.OUR_FAULT)
 
 
 def strongest(codes: Iterable[Exit]) -> Exit:
-    """The code of several runs together; HELD when there are none."""
-    return min(codes, key=_STRONGEST_FIRST.index, default=Exit.HELD)
+    """Return the most severe of the exit codes, or HELD if there are none."""
+    return min(codes, key=_MOST_SEVERE_FIRST.index, default=Exit.HELD)
 
 
 def under_exit_zero(code: Exit) -> Exit:
-    """The code under `--exit-zero`: 0, unless it is 2, 4 or 70."""
+    """Return the exit code under `--exit-zero`: 0, unless it is 2, 4 or 70."""
     return code if code in _KEPT_BY_EXIT_ZERO else Exit.HELD

@@ -1,4 +1,4 @@
-"""`ipchain init`: a folder with an example scenario, and a README that says how to use it."""
+"""`ipchain init`: create a folder with an example scenario, and a README that says how to use it."""
 
 import shlex
 from pathlib import Path
@@ -13,8 +13,8 @@ from ipchain.errors import UsageError
 from ipchain.scenario.files import NEEDS_SUFFIX
 from ipchain.sentences.visible_text import escape_controls
 
-_FIRST_FILE: Final = "my-question.ipchain.yaml"
-_FIRST: Final = b"""\
+_DEFAULT_SCENARIO_FILE: Final = "my-question.ipchain.yaml"
+_DEFAULT_SCENARIO: Final = b"""\
 ipchain: 1
 title: Who owns a design that is sold while its office is down?
 ask:                             # the question to answer; see: ipchain explain ask
@@ -54,7 +54,7 @@ expect:                          # what must hold; see: ipchain list checks
     within: 1 min                # try 10 s to see a check fail
 """
 
-_NEEDS: Final = b"""\
+_NEEDS_TEMPLATE: Final = b"""\
 title: Which configuration should we choose?
 filings: {JP: 160000, KR: 250000, GB: 150000, SG: 30000}  # per year; see: ipchain list offices
 # joining: {AU: 80000}     # offices that join later
@@ -78,7 +78,10 @@ needs:                     # each is optional
   # adopted: 50 %          # of the motions that most members want
   # rewrite_noticed: 6 h   # even if all members collude
 """
-_OWN: Final = {"": (_FIRST_FILE, _FIRST), "needs": (f"our{NEEDS_SUFFIX}", _NEEDS)}
+_BUILT_IN_TEMPLATES: Final = {
+    "": (_DEFAULT_SCENARIO_FILE, _DEFAULT_SCENARIO),
+    "needs": (f"our{NEEDS_SUFFIX}", _NEEDS_TEMPLATE),
+}
 
 _README: Final = """\
 # An ipchain scenario
@@ -142,14 +145,16 @@ def init(
     force: Force = False,
 ) -> Exit:
     """Create a folder with a short example scenario."""
-    file, content = _OWN.get(template) or example(template)
+    file, content = _BUILT_IN_TEMPLATES.get(template) or example(template)
     if folder.exists() and not folder.is_dir():
         raise UsageError(f"{folder} is a file; name a folder to make")
+
     if file.endswith(NEEDS_SUFFIX):
         write_files(with_schema(folder / file, content, is_needs=True), force=force)
         print(escape_controls(f"Created {folder} with {file} and its schema (for your editor)"))
         print(escape_controls(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
         return Exit.HELD
+
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
     write_files({**with_schema(folder / file, content), folder / "README.md": readme}, force=force)
     print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))

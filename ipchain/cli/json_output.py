@@ -12,5 +12,5 @@ def print_json(document: bytes) -> None:
     """Print encoded JSON. Unless standard output is UTF-8, all characters beyond ASCII become JSON escapes."""
     text = json_visible(document).decode().removesuffix("\n")
     if codecs.lookup(sys.stdout.encoding or "utf-8").name != "utf-8":
-        text = re.sub(r"[^\x00-\x7f]+", lambda found: json.dumps(found[0])[1:-1], text)
+        text = re.sub(r"[^\x00-\x7f]+", lambda match: json.dumps(match[0])[1:-1], text)
     print(text)

@@ -1,4 +1,4 @@
-"""Offers the commands to try after the demo."""
+"""Suggest commands to try after a run of the demo scenario."""
 
 import shlex
 import shutil
@@ -15,7 +15,7 @@ from ipchain.sentences.sentence import Section
 say: Final = Section("terminal")
 
 DEMO_TAG: Final = "demo"
-"""A simulated run of a scenario with this tag ends with the offers."""
+"""A simulated run of a scenario with this tag ends with the suggestions."""
 
 
 def offer_next_steps(scenario: Scenario, name_or_path: str) -> Iterator[Paragraph]:

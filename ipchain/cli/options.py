@@ -1,7 +1,7 @@
-"""Options that more than one verb has, and how a flag gets its environment variable.
+"""Options that several commands share, and `flag`, which declares an option with its environment variable.
 
-Order: environment variable, then flag; the flag wins. `--dry-run` is `IPCHAIN_DRY_RUN`, and so on. Where a flag
-may be repeated, its variable has the values with `;` between them.
+`--dry-run` has the variable `IPCHAIN_DRY_RUN`, and so on. The command line overrides the variable. For an option
+that may be repeated, the variable holds the values separated by `;`.
 """
 
 import re
@@ -23,17 +23,17 @@ def flag(
     group: Group | None = None,
     metavar: str | None = None,
 ) -> Parameter:
-    """A flag by its names, the long one first; its environment variable is made from that.
+    """Declare a command-line option. The long name comes first, and gives the name of the environment variable.
 
-    `whole`: the value is a whole number, and nothing is rounded to one. `group` is its heading in the help, and
-    `metavar` the name of its value there.
+    With `whole`, the value must be an integer, and is never rounded to one. `group` is the option's heading in the
+    help, and `metavar` the name of its value there.
     """
     variable = "IPCHAIN_" + names[0].removeprefix("--").replace("-", "_").upper()
-    converter = _whole_number if whole else None
+    converter = _parse_integer if whole else None
     parameter = Parameter(
         name=names,
         env_var=variable,
-        env_var_split=_split,
+        env_var_split=_split_variable,
         negative="",
         show_default=False,
         help=help,
@@ -45,17 +45,17 @@ def flag(
     return parameter if group is None else Parameter.combine(parameter, Parameter(group=group))
 
 
-def _split(kind: object, text: str, *, delimiter: str | None = None) -> list[str]:
-    # Not at spaces: values such as `network.loss=1 %` have spaces of their own.
-    return [part.strip() for part in env_var_split(kind, text, delimiter=delimiter or ";")]
+def _split_variable(value_type: object, text: str, *, delimiter: str | None = None) -> list[str]:
+    # Do not split at spaces: values such as `network.loss=1 %` contain them.
+    return [part.strip() for part in env_var_split(value_type, text, delimiter=delimiter or ";")]
 
 
-def _whole_number(_type: type[int], tokens: Sequence[Token]) -> int:
+def _parse_integer(_type: type[int], tokens: Sequence[Token]) -> int:
     text = tokens[0].value
     if not re.fullmatch(r"-?\d+", text, re.ASCII):
         raise ValueError(f'"{text}" is not a whole number')
-    if len(text.lstrip("-")) > _MOST_DIGITS:
-        raise ValueError(f'"{text[:40]}" is too large; write at most {_MOST_DIGITS} digits')
+    if len(text.lstrip("-")) > _MAX_DIGITS:
+        raise ValueError(f'"{text[:40]}" is too large; write at most {_MAX_DIGITS} digits')
     return int(text)
 
 
@@ -73,8 +73,8 @@ def check_seed(seed: int | None) -> None:
         raise UsageError(f"a seed is a whole number from 0; {seed} is not")
 
 
-_MOST_DIGITS: Final = 18
-"""As in scenario files."""
+_MAX_DIGITS: Final = 18
+"""The same limit as for integers in scenario files."""
 
 Quiet = Annotated[bool, flag("--quiet", "-q", help="Print only failures.")]
 Verbose = Annotated[int, flag("--verbose", "-v", help="Print more detail; repeat for even more.", count=True)]

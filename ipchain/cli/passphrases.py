@@ -1,4 +1,4 @@
-"""Options for the source of a passphrase. None takes the passphrase itself: other users can list arguments."""
+"""Options for the source of a passphrase. No option takes the passphrase itself: other users can list arguments."""
 
 import os
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from ipchain.node.keys.passphrase import forbid_core_dumps
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Passphrase:
-    """One of these; without any, the terminal asks."""
+    """The source of the passphrase. At most one may be given; without any, the user is prompted on the terminal."""
 
     file: Annotated[
         Path | None, flag("--passphrase-file", help="Read the passphrase from a file that only you can read (0600).")
@@ -31,12 +31,13 @@ class Passphrase:
     ] = None
 
     def read(self, *, new: bool = False) -> Secret:
-        """The passphrase; a new one is asked for twice. Raises UsageError, ComputerError."""
-        given = [one for one in (self.file, self.descriptor, self.variable) if one is not None]
+        """Read the passphrase. The terminal prompts twice for a `new` one. Raises UsageError and ComputerError."""
+        sources = [source for source in (self.file, self.descriptor, self.variable) if source is not None]
         # The process is about to hold keys.
         forbid_core_dumps()
-        if len(given) > 1:
+        if len(sources) > 1:
             raise UsageError("a passphrase comes from one place; leave the other options out")
+
         if self.file is not None:
             return passphrase.from_file(self.file)
         if self.descriptor is not None:
