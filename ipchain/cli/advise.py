@@ -1,4 +1,7 @@
-"""`ipchain advise`: from a needs file to a recommendation, one sheet, and a scenario for each exclusion."""
+"""`ipchain advise`: recommend a configuration for the requirements in a needs file.
+
+It writes a one-page report, and a scenario for each configuration that it excludes.
+"""
 
 import shlex
 import sys
@@ -50,22 +53,27 @@ def advise(
         raise ScenarioError(problems)
     print_problems(problems, form="text")
     ready(runs)
-    printer, stopwatch = Printer(output, alone=False), Stopwatch()
+
+    printer = Printer(output, alone=False)
+    stopwatch = Stopwatch()
     with terminated_like_interrupted(), progress_display(printer, "advising") as on_progress:
-        advised = search.advise(
+        result = search.advise(
             needs if seed is None else replace(needs, seed=seed),
             where=WorkerPool(jobs, scheduler or None),
             cache=RunCache(cache_path(needs.name, needs.source, runs)),
             fresh=fresh,
             progress=on_progress,
         )
+
     invocation = stopwatch.invocation("ipchain", *sys.argv[1:])
-    again = shlex.join(["ipchain", "advise", file, *(() if seed is None else ("--seed", str(seed)))])
-    folder = file_comparison(advised.comparison(), runs, invocation, again, language=language).folder
+    seed_option = () if seed is None else ("--seed", str(seed))
+    rerun_command = shlex.join(["ipchain", "advise", file, *seed_option])
+    folder = file_comparison(result.comparison(), runs, invocation, rerun_command, language=language).folder
     point_latest(runs, folder.name)
-    code = print_advice(advised.advice, folder, language, printer)
+
+    exit_code = print_advice(result.advice, folder, language, printer)
     if output.json:
-        print_json(as_json(advised.advice))
+        print_json(as_json(result.advice))
     if open_it:
         try_to_show(folder / PAGE)
-    return code
+    return exit_code

@@ -1,6 +1,6 @@
-"""`ipchain calibrate`: measure this computer's costs as settings for a simulation.
+"""`ipchain calibrate`: measure how long signing, disk writes and the broker take here, as settings for a simulation.
 
-`--against` also compares a live and a simulated run of one scenario.
+`--against` also compares the latencies of a live and a simulated run of the same scenario.
 """
 
 import tempfile
@@ -26,7 +26,7 @@ from ipchain.scenario.sections.costs import prices_text
 from ipchain.scenario.yaml.writing import quoted
 from ipchain.sentences.visible_text import escape_controls
 
-_TOLD: Final = {
+_COST_LABELS: Final = {
     "sign_ns": "sign 300 bytes",
     "verify_ns": "check a signature",
     "hash_ns": "hash 300 bytes",
@@ -60,102 +60,110 @@ def calibrate(
     """Measure what signing, the disk and the broker cost here, for simulations."""
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
+
     scenarios = [load(name, overrides=overrides, on_advice=print_ignored) for name in against]
-    with _scratch(disk) as folder:
+    with _create_scratch_folder(disk) as folder:
         costs = measure_costs(Path(folder))
     if costs_file is not None:
-        write_files({costs_file: "\n".join(_file(costs)).encode()}, force=force)
+        write_files({costs_file: "\n".join(_format_costs_file(costs)).encode()}, force=force)
     if not output.json:
-        print("\n".join(_costs(costs, costs_file)))
+        print("\n".join(_describe_costs(costs, costs_file)))
+
     speed: Speed = Fraction(1) if transport == "mqtt" else "max"
-    compared = [one for scenario in scenarios for one in compare_ledgers(scenario, costs, transport, speed)]
+    comparisons: list[Fidelity] = []
+    for scenario in scenarios:
+        comparisons += compare_ledgers(scenario, costs, transport, speed)
     if output.json:
-        print_json(msgspec.json.encode({"costs": asdict(costs), "compared": compared}, enc_hook=float))
-    elif compared:
-        print("\n".join(("", *_side_by_side(compared, transport))))
+        print_json(msgspec.json.encode({"costs": asdict(costs), "compared": comparisons}, enc_hook=float))
+    elif comparisons:
+        print("\n".join(("", *_format_latency_table(comparisons, transport))))
     if out is not None:
-        write_files({out: "\n".join(_page(costs, compared, transport)).encode()}, force=force)
+        write_files({out: "\n".join(_format_markdown_report(costs, comparisons, transport)).encode()}, force=force)
     return Exit.HELD
 
 
-def _scratch(disk: Path) -> "tempfile.TemporaryDirectory[str]":
+def _create_scratch_folder(disk: Path) -> "tempfile.TemporaryDirectory[str]":
     try:
         return tempfile.TemporaryDirectory(prefix=".ipchain-calibrate-", dir=disk)
     except OSError as error:
         raise ComputerError(f"cannot write in {disk}: {error.strerror}; name another folder with --disk") from error
 
 
-def _costs(costs: Costs, file: Path | None) -> Iterator[str]:
+def _describe_costs(costs: Costs, costs_file: Path | None) -> Iterator[str]:
     yield f"On this computer, median of {ROUNDS}; messages through {costs.broker}:"
-    for name, words in _TOLD.items():
-        yield f"  {words:<30} {_length(getattr(costs, name)):>10}"
+    for name, label in _COST_LABELS.items():
+        yield f"  {label:<30} {_format_duration(getattr(costs, name)):>10}"
     yield ""
     yield "A simulation of processes on this computer has these lines in its scenario:"
     yield "  network:"
     yield f"    disk: {costs.disk_us} us"
-    if file is None:
+    if costs_file is None:
         yield f"    handling: {costs.handling_us('mqtt')} us"
         yield "With '--costs FILE', it also writes what occupies a processor, so that throughput can saturate."
         return
-    # The file has the time for the frame, which leaves the broker's.
+    # The costs file already covers the time to seal and open a frame, so only the broker's hop remains.
     yield f"    handling: {round(costs.hop_ns / 1000)} us"
     yield "  costs:"
-    yield f"    file: {quoted(escape_controls(file.name))}"
+    yield f"    file: {quoted(escape_controls(costs_file.name))}"
     yield "The file belongs into the scenario's folder."
 
 
-def _file(costs: Costs) -> Iterator[str]:
+def _format_costs_file(costs: Costs) -> Iterator[str]:
     yield f"# What the work of an office costs on one computer: medians of {ROUNDS}, from 'ipchain calibrate'."
     yield from (f"{key}: {text}" for key, text in prices_text(costs.prices).items())
     yield "multicast: yes  # the broker makes the copies"
     yield ""
 
 
-def _length(ns: int) -> str:
+def _format_duration(ns: int) -> str:
     return f"{ns / 1000:.1f} us" if ns < 1_000_000 else f"{ns / 1_000_000:.2f} ms"
 
 
-def _side_by_side(compared: list[Fidelity], transport: str) -> Iterator[str]:
+def _format_latency_table(comparisons: list[Fidelity], transport: str) -> Iterator[str]:
     yield "Time until a request is final:"
     yield f"  {'scenario':<26} {'':<7} {'simulated':>12} {'live':>12} {'off by':>8}"
-    for one in compared:
-        for pair in one.pairs:
-            name = escape_controls(one.scenario) if pair is one.pairs[0] else ""
-            yield f"  {name:<26} {pair.stat:<7} {_cells(pair)}{_word(pair)}"
+    for comparison in comparisons:
+        for pair in comparison.pairs:
+            name = escape_controls(comparison.scenario) if pair is comparison.pairs[0] else ""
+            yield f"  {name:<26} {pair.stat:<7} {_format_latency_cells(pair)}{_format_deviation_flag(pair)}"
         if transport == "mqtt":
-            yield f"  {'':<26} simulated with 'disk: {one.disk_us} us', as offices took in the live run"
-        if one.was_late:
+            yield f"  {'':<26} simulated with 'disk: {comparison.disk_us} us', as offices took in the live run"
+        if comparison.was_late:
             yield "  This computer was too late for the live run: the difference is meaningless."
 
 
-def _cells(pair: Pair) -> str:
-    off = f"{float(pair.off):+.1%}"
-    return f"{_length(pair.simulated_us * 1000):>12} {_length(pair.live_us * 1000):>12} {off:>8}"
+def _format_latency_cells(pair: Pair) -> str:
+    simulated = _format_duration(pair.simulated_us * 1000)
+    live = _format_duration(pair.live_us * 1000)
+    deviation = f"{float(pair.off):+.1%}"
+    return f"{simulated:>12} {live:>12} {deviation:>8}"
 
 
-def _word(pair: Pair) -> str:
+def _format_deviation_flag(pair: Pair) -> str:
     return "  too far" if pair.is_near is False else ""
 
 
-def _page(costs: Costs, compared: list[Fidelity], transport: str) -> Iterator[str]:
+def _format_markdown_report(costs: Costs, comparisons: list[Fidelity], transport: str) -> Iterator[str]:
     yield "# What offices cost here, and how near the simulation comes"
     yield ""
     yield "Simulated, no legal effect."
     yield ""
     yield f"| Median of {ROUNDS} | Takes |"
     yield "| --- | --- |"
-    for name, words in _TOLD.items():
-        yield f"| {words} | {_length(getattr(costs, name))} |"
-    if compared:
+    for name, label in _COST_LABELS.items():
+        yield f"| {label} | {_format_duration(getattr(costs, name))} |"
+    if comparisons:
         yield ""
         yield f"Time until a request is final, simulated with these costs and live over `{transport}`:"
         yield ""
         yield "| Scenario | Statistic | Simulated | Live | Off by | Requests |"
         yield "| --- | --- | --- | --- | --- | --- |"
-    for one in compared:
-        for pair in one.pairs:
-            simulated, live = _length(pair.simulated_us * 1000), _length(pair.live_us * 1000)
-            off = f"{float(pair.off):+.1%}{_word(pair)}{' (computer too late)' if one.was_late else ''}"
-            requests = " and ".join(map(str, one.samples))
-            yield f"| {one.scenario} | {pair.stat} | {simulated} | {live} | {off} | {requests} |"
+    for comparison in comparisons:
+        late_note = " (computer too late)" if comparison.was_late else ""
+        requests = " and ".join(map(str, comparison.samples))
+        for pair in comparison.pairs:
+            simulated = _format_duration(pair.simulated_us * 1000)
+            live = _format_duration(pair.live_us * 1000)
+            deviation = f"{float(pair.off):+.1%}{_format_deviation_flag(pair)}{late_note}"
+            yield f"| {comparison.scenario} | {pair.stat} | {simulated} | {live} | {deviation} | {requests} |"
     yield ""

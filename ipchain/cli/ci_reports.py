@@ -22,7 +22,7 @@ from ipchain.report.github import append_job_summary, is_github
 from ipchain.report.junit import Suite, command_junit, junit, merged_junit
 from ipchain.report.markdown import sheets
 
-_ANOTHER: Final = "another file"
+_SUGGESTED_ALTERNATIVE: Final = "another file"
 
 
 class CiReports:
@@ -36,19 +36,19 @@ class CiReports:
         self.comparisons: list[ComparisonDone] = []
 
     def check_writable(self) -> None:
-        """Raise ComputerError before the first run if a report could not be written after the last."""
+        """Raise ComputerError if a report file is not writable. Call this before the first run, to fail early."""
         for path in filter(None, (self._junit_file, self._markdown_file)):
-            writable(path, _ANOTHER)
+            writable(path, _SUGGESTED_ALTERNATIVE)
 
     def write(self, problems: Sequence[str] = ()) -> None:
-        """Write the reports. `problems` are the command's own, which no run shows. Raises ComputerError."""
+        """Write the reports. `problems` are errors of the command that belong to no run. Raises ComputerError."""
         errors = [Alert("command", is_error=True, message=problem) for problem in problems]
         if self._junit_file is not None:
-            write_whole(self._junit_file, self._format_junit(errors), _ANOTHER)
+            write_whole(self._junit_file, self._format_junit(errors), _SUGGESTED_ALTERNATIVE)
 
         markdown = self._format_markdown(errors)
         if self._markdown_file is not None:
-            write_whole(self._markdown_file, markdown, _ANOTHER)
+            write_whole(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
         if is_github(os.environ) and not self._has_job_summary:
             self._has_job_summary = True
             append_job_summary(os.environ, markdown)
@@ -63,8 +63,8 @@ class CiReports:
             self.write([f"The command did not finish: {' '.join(reason.split())}"])
 
     def _format_junit(self, errors: Sequence[Alert]) -> bytes:
-        suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in self.runs]
-        documents = [junit(suites), *(done.junit for done in self.comparisons)]
+        suites = [Suite(run.shown.summary, run.planned.scenario, run.shown.took_us) for run in self.runs]
+        documents = [junit(suites), *(comparison.junit for comparison in self.comparisons)]
         if errors:
             documents.append(command_junit(errors))
         return merged_junit(documents)
@@ -74,14 +74,16 @@ class CiReports:
         sections = [as_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
 
         if self.runs:
-            name_counts = Counter(Path(path).name for path in {done.planned.scenario for done in self.runs})
+            scenario_paths = {run.planned.scenario for run in self.runs}
+            name_counts = Counter(Path(path).name for path in scenario_paths)
             pages = []
-            for done in self.runs:
-                path = Path(done.planned.scenario)
-                pages.append((done.shown.summary, path.name if name_counts[path.name] == 1 else str(path)))
+            for run in self.runs:
+                path = Path(run.planned.scenario)
+                label = path.name if name_counts[path.name] == 1 else str(path)
+                pages.append((run.shown.summary, label))
             sections.append(sheets(pages, self.runs[0].shown.language))
 
-        return "\n".join([*sections, *(done.markdown for done in self.comparisons)])
+        return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])
 
     def _describe_alerts(self) -> Iterator[str]:
         for run in self.runs:

@@ -1,9 +1,9 @@
-"""`ipchain run` of a file with `compare`: every cell with every seed, one table, one folder, one exit code.
+"""`ipchain run` for a scenario with a `compare` section: run every cell (combination of settings) with every seed.
 
-Finished runs are kept in `.finished` beside the runs as they finish, so that the same command goes on after an
-interruption, and a command with more seeds plays only what is new.
+The result is one table, one folder and one exit code. Runs are cached in `.finished` as they finish, so the same
+command resumes after an interruption, and a command with more seeds runs only the new ones.
 
-Not here: playing (`ipchain.experiment.comparisons.comparison`) and filing (`ipchain.report.comparison.folder`).
+`ipchain.experiment.comparisons.comparison` does the running, and `ipchain.report.comparison.folder` the saving.
 """
 
 import hashlib
@@ -64,54 +64,63 @@ class Work:
     fresh: bool
 
 
-def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work, printer: Printer) -> ComparisonDone:
-    """Play, save and print one comparison."""
-    quiet, say = printer.output.quiet, printer.terminal.draw
-    heading = (header(planned, VERSION, transport_label(settings)),)
+def run_comparison(
+    planned: PlannedComparison, settings: RunSettings, options: Work, printer: Printer
+) -> ComparisonDone:
+    """Run, save and print one comparison."""
+    quiet = printer.output.quiet
+    draw = printer.terminal.draw
+    heading = header(planned, VERSION, transport_label(settings))
     printer.announce(settings, planned.scenario.duration_us * planned.runs)
-    again = planned.command or reproduce(planned, settings)
+    rerun_command = planned.command or reproduce(planned, settings)
     with progress_display(printer, "comparing") as on_progress:
-        comparison, filed, took_us = _play_and_save(planned, settings, work, again, on_progress)
-    summary, code = filed.summary, code_of(filed.summary)
-    junit = junit_of(summary, filed.advice, planned.named, again)
-    sheet = comparison_sheet(summary, again)
-    if filed.advice is not None:
-        code = print_advice(filed.advice, filed.folder, settings.language, printer)
-        return ComparisonDone(filed.folder, code, as_json(summary), junit, sheet)
+        comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
+
+    summary = saved.summary
+    exit_code = code_of(summary)
+    junit = junit_of(summary, saved.advice, planned.named, rerun_command)
+    markdown = comparison_sheet(summary, rerun_command)
+    if saved.advice is not None:
+        exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
+        return ComparisonDone(saved.folder, exit_code, as_json(summary), junit, markdown)
+
     if not quiet:
-        say((*answer_lines(summary), *heading))
+        draw((*answer_lines(summary), heading))
     printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged)
     if not quiet:
-        say(comparison_lines(summary, made=comparison.made, took_us=took_us, verbose=printer.output.verbose))
-        if filed.outcome == "identical":
-            printer.print_lines([f"  Identical to the comparison that was in {filed.folder}."])
+        draw(comparison_lines(summary, made=comparison.made, took_us=elapsed_us, verbose=printer.output.verbose))
+        if saved.outcome == "identical":
+            printer.print_lines([f"  Identical to the comparison that was in {saved.folder}."])
         elif summary.beside:
             printer.print_lines([f"  Beside {summary.beside}, which has other inputs."])
-    if not quiet or code is not Exit.HELD:
-        say(conclusion(summary, filed.folder, again, code.value))
+    if not quiet or exit_code is not Exit.HELD:
+        draw(conclusion(summary, saved.folder, rerun_command, exit_code.value))
     if is_github(os.environ):
         printer.print_lines(format_annotations(summary, planned.named))
-    alerts = tuple(
-        f"{summary.made_from.scenario}, {cell}: {alert.message}"
-        for cell, cell_alerts in find_cell_alerts(summary).items()
-        for alert in cell_alerts
-    )
+
+    alerts = tuple(_describe_alerts(summary))
     if quiet:
         printer.print_lines(f"  {alert}" for alert in alerts)
-    return ComparisonDone(filed.folder, code, as_json(summary), junit, sheet, broken_line(summary), alerts)
+    return ComparisonDone(saved.folder, exit_code, as_json(summary), junit, markdown, broken_line(summary), alerts)
+
+
+def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
+    for cell, alerts in find_cell_alerts(summary).items():
+        for alert in alerts:
+            yield f"{summary.made_from.scenario}, {cell}: {alert.message}"
 
 
 def progress_display(printer: Printer, name: str) -> AbstractContextManager[progress.OnProgress]:
-    """A bar on a terminal, else lines on standard error; nothing if the output is quiet."""
+    """Open a progress bar on a terminal, or else plain lines on standard error. Show nothing under `--quiet`."""
     if printer.output.quiet:
         return nullcontext(progress.silence)
-    return (
-        progress.bar(printer.terminal.stream, name) if printer.is_terminal else progress.plain_lines(sys.stderr, name)
-    )
+    if printer.is_terminal:
+        return progress.bar(printer.terminal.stream, name)
+    return progress.plain_lines(sys.stderr, name)
 
 
 def print_advice(advice: Advice, folder: Path, language: Language | None, printer: Printer) -> Exit:
-    """Print saved advice, and return its exit code. Trials that fail are its findings, and do not count."""
+    """Print saved advice, and return its exit code: success if a configuration fits, even if other trials failed."""
     language = language or or_english(advice.language)
     if not printer.output.quiet or not advice.fits:
         printer.terminal.draw([Paragraph(headline(advice).text(language), "strong" if advice.fits else "bad")])
@@ -121,12 +130,16 @@ def print_advice(advice: Advice, folder: Path, language: Language | None, printe
     return Exit.HELD if advice.fits else Exit.NOT_HELD
 
 
-def _play_and_save(
-    planned: PlannedComparison, settings: RunSettings, work: Work, again: str, on_progress: Callable[[Standing], None]
+def _run_and_save(
+    planned: PlannedComparison,
+    settings: RunSettings,
+    options: Work,
+    rerun_command: str,
+    on_progress: Callable[[Standing], None],
 ) -> tuple[Comparison, FiledComparison, Micros]:
-    """Play the missing runs, judge all, and write the folder. Ctrl-C and SIGTERM keep the results so far.
+    """Run what is not cached, evaluate all runs, and write the folder. Ctrl-C and SIGTERM keep the results so far.
 
-    Raises ComputerError and InvariantViolation.
+    Return the comparison, what was saved, and the elapsed time. Raises ComputerError and InvariantViolation.
     """
     stopwatch = Stopwatch()
     cache = RunCache(cache_path(planned.scenario.name, kept_source(planned.scenario), settings.runs))
@@ -134,32 +147,35 @@ def _play_and_save(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
         seeds=planned.seeds,
-        where=WorkerPool(work.jobs, work.scheduler or None),
+        where=WorkerPool(options.jobs, options.scheduler or None),
         signatures=settings.signatures,
         transport=settings.transport,
         speed=settings.speed,
         strict=settings.strict,
         cache=cache,
-        fresh=work.fresh,
-        budget_us=work.budget_us,
-        fail_fast=work.fail_fast,
+        fresh=options.fresh,
+        budget_us=options.budget_us,
+        fail_fast=options.fail_fast,
         allow_large=planned.selection.allow_large,
         progress=on_progress,
         reader=short_reply,
     )
-    stage = settings.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
+
+    staging_folder = settings.runs / f".{slug(planned.scenario.name, LONGEST)}.kept"
     try:
-        _keep_runs(comparison, settings, work, stage)
+        _save_full_runs(comparison, settings, options, staging_folder)
         invocation = stopwatch.invocation(*settings.command)
-        kept = stage if stage.is_dir() else None
-        filed = file_comparison(comparison, settings.runs, invocation, again, kept, settings.language, planned.advice)
+        full_runs_folder = staging_folder if staging_folder.is_dir() else None
+        saved = file_comparison(
+            comparison, settings.runs, invocation, rerun_command, full_runs_folder, settings.language, planned.advice
+        )
     finally:
-        gone(stage)
-    return comparison, filed, invocation.took_us
+        gone(staging_folder)
+    return comparison, saved, invocation.took_us
 
 
 def code_of(summary: ComparisonSummary) -> Exit:
-    """The exit code of one comparison."""
+    """Return the exit code for the result of one comparison."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":
@@ -170,62 +186,65 @@ def code_of(summary: ComparisonSummary) -> Exit:
 
 
 def reproduce(planned: PlannedComparison, settings: RunSettings) -> str:
-    """The one command that makes this comparison again."""
+    """Format the command that reproduces this comparison."""
     selection = planned.selection
-    words = ["ipchain", "run", planned.named]
+    arguments = ["ipchain", "run", planned.named]
     for choice in selection.where:
-        words += ["--where", choice]
+        arguments += ["--where", choice]
     if selection.seeds:
-        words += ["--seeds", ",".join(_ranges(selection.seeds))]
+        arguments += ["--seeds", ",".join(_format_seed_ranges(selection.seeds))]
     for override in selection.overrides:
-        words += ["--set", override]
+        arguments += ["--set", override]
     if settings.signatures != "ideal":
-        words += ["--signatures", settings.signatures]
+        arguments += ["--signatures", settings.signatures]
     if settings.transport != "simulated":
-        words += ["--transport", settings.transport]
+        arguments += ["--transport", settings.transport]
     if settings.speed != 1:
-        words += ["--speed", str(settings.speed)]
+        arguments += ["--speed", str(settings.speed)]
     if settings.strict:
-        words.append("--strict")
+        arguments.append("--strict")
     if selection.allow_large:
-        words.append("--allow-large")
+        arguments.append("--allow-large")
     if planned.scenario.has_code:
-        words.append("--allow-code")
-    return shlex.join(words)
+        arguments.append("--allow-code")
+    return shlex.join(arguments)
 
 
 def cache_path(name: str, source: bytes, runs: Path) -> Path:
-    """The cache file: one per scenario text and code version, which keeps it small."""
-    made_by = hashlib.sha256(source + code_sha256().encode()).hexdigest()[:12]
-    return runs / CACHE / f"{slug(name, LONGEST - 13)}-{made_by}.jsonl"
+    """Return the path of the cache file. There is one per scenario text and code version, which keeps it small."""
+    input_hash = hashlib.sha256(source + code_sha256().encode()).hexdigest()[:12]
+    return runs / CACHE / f"{slug(name, LONGEST - 13)}-{input_hash}.jsonl"
 
 
-def _keep_runs(comparison: Comparison, settings: RunSettings, work: Work, stage: Path) -> None:
-    """Save the selected runs in full by playing them again. Live runs cannot be repeated, and are skipped."""
-    gone(stage)
-    named = tuple(_named(comparison, settings.keep_trace or ("none" if comparison.comparing.needs else "failures")))
-    if not named or comparison.ended == "interrupted" or comparison.transport != "simulated":
+def _save_full_runs(comparison: Comparison, settings: RunSettings, options: Work, staging_folder: Path) -> None:
+    """Save the selected runs in full by running them again. Live runs cannot be repeated, and are skipped."""
+    gone(staging_folder)
+    keep_trace = settings.keep_trace or ("none" if comparison.comparing.needs else "failures")
+    selected_runs = tuple(_select_runs_to_save(comparison, keep_trace))
+    if not selected_runs or comparison.ended == "interrupted" or comparison.transport != "simulated":
         return
-    jobs = WorkerPool(work.jobs)
-    tasks = wanted(comparison, named, stage, settings.command, settings.language)
+
+    pool = WorkerPool(options.jobs)
+    tasks = wanted(comparison, selected_runs, staging_folder, settings.command, settings.language)
     try:
-        tuple(each(keep, tasks, jobs))
+        tuple(each(keep, tasks, pool))
     except KeyboardInterrupt:
-        gone(stage)
+        gone(staging_folder)
 
 
-def _named(comparison: Comparison, which: KeepTrace) -> Iterator[tuple[str, int]]:
+def _select_runs_to_save(comparison: Comparison, keep_trace: KeepTrace) -> Iterator[tuple[str, int]]:
+    """Yield the cell and seed of each run that gets a full folder."""
     for cell in comparison.cells:
-        whole = [run for run in comparison.runs_of(cell) if run.is_whole]
-        if which == "all":
-            yield from ((cell, run.seed) for run in whole)
-        elif which == "failures":
-            broke = [run for run in whole if comparison.word_of(run) == "does-not-hold"]
-            yield from ((cell, run.seed) for run in broke[:MOST_KEPT_FAILURES])
+        complete_runs = [run for run in comparison.runs_of(cell) if run.is_whole]
+        if keep_trace == "all":
+            yield from ((cell, run.seed) for run in complete_runs)
+        elif keep_trace == "failures":
+            failed_runs = [run for run in complete_runs if comparison.word_of(run) == "does-not-hold"]
+            yield from ((cell, run.seed) for run in failed_runs[:MOST_KEPT_FAILURES])
 
 
-def _ranges(seeds: Sequence[int]) -> Iterator[str]:
-    """`1-30`, `7`: seeds that follow each other as a range."""
+def _format_seed_ranges(seeds: Sequence[int]) -> Iterator[str]:
+    """Yield consecutive seeds as ranges and the others alone, such as `1-30` and `7`."""
     first = last = seeds[0]
     for seed in (*seeds[1:], None):
         if seed is not None and seed == last + 1:

@@ -1,4 +1,8 @@
-"""`ipchain explore`: model-check a protocol among a few offices."""
+"""`ipchain explore`: model-check a protocol among a few offices.
+
+The options and the output use four terms of their own. A "story" is one sequence of events, a "world" a global state,
+a "ring" a timeout, and a "surprise" a deviation from the default order of events (delay-bounded scheduling).
+"""
 
 import shlex
 import sys
@@ -50,31 +54,34 @@ def explore(
     to: Annotated[Path | None, flag("--save", help="Write the story of what broke into this file.")] = None,
 ) -> Exit:
     """Check every order of events of a MODEL (raft, my.py:Class) among a few offices, or replay a story (FILE)."""
-    plugin = _plugin_of(what)
+    plugin = _find_plugin(what)
     if what not in MODELS and plugin is None:
         if not Path(what).is_file():
             raise UsageError(f"'{truncate(what)}' is neither a model ({', '.join(MODELS)}) nor a file with a story")
-        return _again(Path(what))
+        return _replay_story(Path(what))
     if min(surprises, rings, reads) < 0 or worlds < 1:
         raise UsageError("--surprises, --rings and --reads are 0 or more, --worlds 1 or more")
     if to is not None:
         writable(to, "another file with --save FILE")
-    allowed = Allowed(rings=rings, reads=reads)
-    explored = exploration(what, offices, allowed, plugin)
-    found = explored.run(surprises, worlds, _watch())
-    _clear()
-    for line in _summary(explored, allowed, found, surprises):
+
+    limits = Allowed(rings=rings, reads=reads)
+    explorer = exploration(what, offices, limits, plugin)
+    result = explorer.run(surprises, worlds, _make_progress_callback())
+    _clear_progress_line()
+    for line in _summarise(explorer, limits, result, surprises):
         print(line)
-    if not found.broken:
-        return Exit.HELD if explored.has_decided else Exit.NOT_TESTED
-    _tell(explored, found.story, found.broken)
+    if not result.broken:
+        return Exit.HELD if explorer.has_decided else Exit.NOT_TESTED
+
+    _print_story(explorer, result.story, result.broken)
     if to is not None:
-        save(to, explored, allowed, found.broken, found.story)
-        print(f"\nAgain: ipchain explore {shlex.quote(str(to))}{' --allow-code' * bool(plugin and plugin.files)}")
+        save(to, explorer, limits, result.broken, result.story)
+        code_option = " --allow-code" if plugin and plugin.files else ""
+        print(f"\nAgain: ipchain explore {shlex.quote(str(to))}{code_option}")
     return Exit.NOT_HELD
 
 
-def _plugin_of(model: str) -> Plugin | None:
+def _find_plugin(model: str) -> Plugin | None:
     if model in MODELS:
         return None
     from ipchain.scenario.plugins.reference import names_plugin, scenario_under  # noqa: PLC0415 - slow to load
@@ -82,66 +89,78 @@ def _plugin_of(model: str) -> Plugin | None:
     return scenario_under(model).consensus.plugin if names_plugin(model) else None
 
 
-def _summary(explored: Exploration, most: Allowed, found: Found, surprises: int) -> tuple[str, ...]:
-    progress = found.progress
-    among = f"{explored.model}, {len(explored.offices)} offices, {most.entries} entries"
-    seen = f"{progress.worlds:,} worlds, the longest story has {progress.longest} steps"
-    limits = (
-        f"  in one story at most: {most.rings} rings of timers, {most.crashes} crash, {most.losses} lost message, "
-        f"{most.splits} cut{f', {most.reads} read' if most.reads else ''}{'s' * (most.reads > 1)}"
-    )
-    if found.broken:
+def _summarise(explorer: Exploration, limits: Allowed, result: Found, max_surprises: int) -> tuple[str, ...]:
+    progress = result.progress
+    setup = f"{explorer.model}, {len(explorer.offices)} offices, {limits.entries} entries"
+    coverage = f"{progress.worlds:,} worlds, the longest story has {progress.longest} steps"
+    if result.broken:
         return (
-            f"BROKEN   {found.broken}",
-            f"  {among}: found after {seen}",
-            f"  it takes {_surprises(progress.surprises)}; the shortest story has {len(found.story)} steps:",
+            f"BROKEN   {result.broken}",
+            f"  {setup}: found after {coverage}",
+            f"  it takes {_format_surprises(progress.surprises)}; the shortest story has {len(result.story)} steps:",
             "",
         )
-    if not explored.has_decided:
-        return (f"NOT TESTED  nothing was ever decided: {seen}", limits)
-    if found.whole:
-        return (f"HOLDS    in every order of events with up to {_surprises(surprises)}", f"  {among}: {seen}", limits)
+    if not explorer.has_decided:
+        return (f"NOT TESTED  nothing was ever decided: {coverage}", _describe_limits(limits))
+    if result.whole:
+        return (
+            f"HOLDS    in every order of events with up to {_format_surprises(max_surprises)}",
+            f"  {setup}: {coverage}",
+            _describe_limits(limits),
+        )
     return (
         f"HOLDS    in the first {progress.worlds:,} worlds",
-        f"  {among}: {seen}; all with up to {_surprises(progress.surprises - 1)} are among them",
-        limits,
+        f"  {setup}: {coverage}; all with up to {_format_surprises(progress.surprises - 1)} are among them",
+        _describe_limits(limits),
     )
 
 
-def _surprises(count: int) -> str:
+def _describe_limits(limits: Allowed) -> str:
+    line = (
+        f"  in one story at most: {limits.rings} rings of timers, {limits.crashes} crash, "
+        f"{limits.losses} lost message, {limits.splits} cut"
+    )
+    if not limits.reads:
+        return line
+    noun = "reads" if limits.reads > 1 else "read"
+    return f"{line}, {limits.reads} {noun}"
+
+
+def _format_surprises(count: int) -> str:
     return format_count(count, "surprise")
 
 
-def _again(path: Path) -> Exit:
+def _replay_story(path: Path) -> Exit:
     try:
-        explored, story, broken = replay(path, _plugin_of)
-    except NoLongerApplies as changed:
-        print(f"NOT TESTED  {path}: {changed}; the offices now send other messages")
+        explorer, story, violation = replay(path, _find_plugin)
+    except NoLongerApplies as error:
+        print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
-    print(f"BROKEN   {broken}\n" if broken else "HOLDS    the story breaks nothing any more\n")
-    _tell(explored, story, broken)
-    return Exit.NOT_HELD if broken else Exit.HELD
+    print(f"BROKEN   {violation}\n" if violation else "HOLDS    the story breaks nothing any more\n")
+    _print_story(explorer, story, violation)
+    return Exit.NOT_HELD if violation else Exit.HELD
 
 
-def _tell(explored: Exploration, story: tuple[Step, ...], broken: str) -> None:
-    for line, _ in story_diagram(explored.next_steps, explored.offices, story, broken).lines():
+def _print_story(explorer: Exploration, story: tuple[Step, ...], violation: str) -> None:
+    for line, _ in story_diagram(explorer.next_steps, explorer.offices, story, violation).lines():
         print(f"  {line}")
 
 
-def _watch() -> Callable[[Progress], bool]:
-    shown_ns = monotonic_ns()
+def _make_progress_callback() -> Callable[[Progress], bool]:
+    """Return a callback that prints progress on a terminal, at most twice a second. It never stops the search."""
+    last_update_ns = monotonic_ns()
 
-    def watch(progress: Progress) -> bool:
-        nonlocal shown_ns
-        if sys.stderr.isatty() and monotonic_ns() - shown_ns > 500_000_000:
-            shown_ns = monotonic_ns()
+    def print_progress(progress: Progress) -> bool:
+        nonlocal last_update_ns
+        if sys.stderr.isatty() and monotonic_ns() - last_update_ns > 500_000_000:
+            last_update_ns = monotonic_ns()
             sys.stderr.write(f"\r{progress.worlds:,} worlds, {progress.surprises} surprises ")
             sys.stderr.flush()
         return True
 
-    return watch
+    return print_progress
 
 
-def _clear() -> None:
+def _clear_progress_line() -> None:
     if sys.stderr.isatty():
         sys.stderr.write("\r\x1b[K")

@@ -1,4 +1,8 @@
-"""`ipchain fuzz`: run random fault schedules, and write each failing one as a scenario file."""
+"""`ipchain fuzz`: run random fault schedules, and write each failing one as a scenario file.
+
+A campaign runs one schedule per seed. A guided search also varies earlier schedules, so a schedule is identified by
+its lineage: the original seed, then the seed of each variation. Coverage is counted in pairs of state and event.
+"""
 
 import json
 import re
@@ -47,17 +51,17 @@ from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
-_MOST_SEEDS: Final = 10_000_000
-_AS_MANY_AS_THERE_IS_TIME_FOR: Final = "0-999999"
-_SHRUNK_WITHIN_US: Final = MINUTE
-_TOLD_EVERY_NS: Final = 10_000_000_000
-_WITHOUT_WORKERS: Final = 25
-"""So many schedules of a model are played in this process. More go out in small parts, so that workers end together."""
+_MAX_SEEDS: Final = 10_000_000
+_OPEN_ENDED_SEEDS: Final = "0-999999"
+_SHRINK_BUDGET_US: Final = MINUTE
+_PROGRESS_INTERVAL_NS: Final = 10_000_000_000
+_MAX_SCHEDULES_WITHOUT_WORKERS: Final = 25
+"""Up to this many schedules of a model run in this process. More go to workers in small batches, for even load."""
 _GENERATION: Final = 100
 """A guided search chooses this many schedules at a time, so its choices do not depend on the number of processes."""
 _REPEATED_ONE_IN: Final = 100
-"""The share of schedules that are played again under other hash seeds, at most `_MOST_REPEATED`."""
-_MOST_REPEATED: Final = 50
+"""One in this many schedules is run again under other hash seeds, up to `_MAX_REPEATED` in total."""
+_MAX_REPEATED: Final = 50
 
 
 @Parameter(name="*")
@@ -102,19 +106,19 @@ class Search:
     ] = None
 
 
-_SEARCH: Final = Search()
+_DEFAULT_OPTIONS: Final = Search()
 
 
 def fuzz(
     target: Annotated[str, Parameter(help="A model (raft, my.py:Class), 'ledgers', 'law', or a scenario.")],
     *,
-    search: Search = _SEARCH,
+    search: Search = _DEFAULT_OPTIONS,
     output: Output = PLAIN,
 ) -> Exit:
     """Run random fault schedules and look for violations."""
-    only_time = bool(search.time_budget) and search.seeds is None
-    usual = _AS_MANY_AS_THERE_IS_TIME_FOR if only_time else "0-999"
-    seeds = _seeds(usual if search.seeds is None else search.seeds, search.shard, target)
+    is_open_ended = bool(search.time_budget) and search.seeds is None
+    default_seeds = _OPEN_ENDED_SEEDS if is_open_ended else "0-999"
+    seeds = _parse_seeds(default_seeds if search.seeds is None else search.seeds, search.shard, target)
     check_jobs(search.jobs)
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
@@ -122,163 +126,222 @@ def fuzz(
     if target == LAW and (search.guided or not is_at_least(search.draw, 3)):
         option = "--guided varies faults" if search.guided else f"--draw {search.draw} has no legal stories"
         raise UsageError(f"{option}, and '{LAW}' plays stories without faults; take it away")
-    cells = _cells(target, search.where)
+
+    cells = _select_cells(target, search.where)
     # Report an invalid scenario before the first run.
-    first = schedule_of(target, seeds[0], cells, draw=search.draw)
-    if search.liars and (not is_model(target) or first.ledgers or MODELS[first.consensus.model].trust != "may lie"):
-        able = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
-        raise UsageError(f"--liars is for a model that tolerates them ({able}), not for '{truncate(target)}'")
+    first_schedule = schedule_of(target, seeds[0], cells, draw=search.draw)
+    if search.liars:
+        _check_byzantine_target(target, first_schedule)
     budget_us = time_budget_us(search.time_budget) if search.time_budget else None
     if budget_us == 0:
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
-    _room_for_results(search)
-    campaign, deadline, began_ns = Campaign(target, search.draw), Deadline.after(budget_us), monotonic_ns()
-    played_by = commit() if search.record or output.json else None  # the checkout may change during a long campaign
-    told_ns = began_ns
-    digests: list[str] = []
-    findings: dict[tuple[str, tuple[str, ...]], Lineage] = {}
-    novel: list[tuple[Lineage, str]] = []
-    repeats = first.has_code or (target in {*MODELS, LEDGERS} and len(seeds) >= _REPEATED_ONE_IN)
-    is_stopped, failure = False, None
+    _check_output_paths(search)
+
+    campaign = Campaign(target, search.draw)
+    deadline = Deadline.after(budget_us)
+    started_ns = monotonic_ns()
+    last_progress_ns = started_ns
+    commit_id = commit() if search.record or output.json else None  # the checkout may change during a long campaign
+    planned_count = None if is_open_ended else len(seeds)
+    is_long_campaign = target in {*MODELS, LEDGERS} and len(seeds) >= _REPEATED_ONE_IN
+    checks_hash_seeds = first_schedule.has_code or is_long_campaign
+    prints_progress = not (output.quiet or output.json)
+
+    digest_lines: list[str] = []
+    findings: dict[tuple[str, tuple[str, ...]], Lineage] = {}  # the first schedule for each check and kind of violation
+    novel_runs: list[tuple[Lineage, str]] = []  # passing schedules that added coverage, with their trace hashes
+    is_interrupted = False
+    failure = None
     try:
         with (
             terminated_like_interrupted(),
             redirect_stdout(sys.stderr if output.json else sys.stdout),
-            started() if repeats else nullcontext() as other,
+            started() if checks_hash_seeds else nullcontext() as rerun_process,
         ):
-            for lineage, played in _played(target, cells, seeds, search, deadline):
-                campaign.add(played)
-                if campaign.last_new == len(campaign.seeds) and not played.breaches:
-                    novel.append((lineage, played.digest))
-                    if other is not None and len(novel) == 1:
-                        begin(other, _schedule(target, cells, search, lineage))
-                digests.append(f"{played.seed} {played.digest}\n")
-                if played.breaches:
-                    has_file = _tell(target, cells, lineage, played, search)
-                    for breach in played.breaches if has_file else ():
-                        findings.setdefault((breach.check, breach.kind), lineage)
-                elif not (output.quiet or output.json) and monotonic_ns() - told_ns > _TOLD_EVERY_NS:
-                    told_ns = monotonic_ns()
-                    of = "" if only_time else f" of {len(seeds):,}"
-                    print(f"  {len(campaign.seeds):,}{of} schedules, {len(campaign.violating)} broke", flush=True)
-                if played.breaches and search.fail_fast:
-                    break
-            if other is not None:
-                _repeat(campaign, cells, novel, search, other, at_least=int(first.has_code))
+            for lineage, result in _run_schedules(target, cells, seeds, search, deadline):
+                campaign.add(result)
+                added_coverage = campaign.last_new == len(campaign.seeds)
+                if added_coverage and not result.breaches:
+                    novel_runs.append((lineage, result.digest))
+                    if rerun_process is not None and len(novel_runs) == 1:
+                        begin(rerun_process, _build_schedule(target, cells, search, lineage))
+                digest_lines.append(f"{result.seed} {result.digest}\n")
+
+                if result.breaches:
+                    is_saved = _report_violations(target, cells, lineage, result, search)
+                    if is_saved:
+                        for breach in result.breaches:
+                            findings.setdefault((breach.check, breach.kind), lineage)
+                    if search.fail_fast:
+                        break
+                elif prints_progress and monotonic_ns() - last_progress_ns > _PROGRESS_INTERVAL_NS:
+                    last_progress_ns = monotonic_ns()
+                    _print_progress(campaign, planned_count)
+
+            if rerun_process is not None:
+                at_least = int(first_schedule.has_code)
+                _check_hash_seeds(campaign, cells, novel_runs, search, rerun_process, at_least)
             if search.shrink:
-                _shrink(target, cells, findings, search)
+                _shrink_findings(target, cells, findings, search)
     except KeyboardInterrupt:
-        is_stopped = True
+        is_interrupted = True
     except Exception as error:  # noqa: BLE001 - raised again, once the results so far are written
         failure = error
-    how = {"commit": played_by, "liars": search.liars, "guided": search.guided, "draw": search.draw}
-    record = {**how, **campaign.record((monotonic_ns() - began_ns) // 1000)}
-    pairs = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
-    for path, text in (
-        (search.record, json.dumps(record, indent=1) + "\n"),
-        (search.digests, "".join(digests)),
-        (search.coverage, "".join(("state\tevent\tschedules\n", *pairs))),
-    ):
-        if path is not None:
-            write_whole(path, text, "another place")
+
+    settings = {"commit": commit_id, "liars": search.liars, "guided": search.guided, "draw": search.draw}
+    record = {**settings, **campaign.record((monotonic_ns() - started_ns) // 1000)}
+    _write_results(search, campaign, record, digest_lines)
     if failure is not None:
         raise failure
+
     if output.json:
         print(json.dumps(record, indent=1))
     elif not output.quiet:
-        _conclude(campaign, record, None if only_time else len(seeds))
-        if not is_model(target) and (left := not_judged(load(target))):
-            print(f"{left} of the file's own expectations were not judged: drawn faults may delay any single step.")
-    if is_stopped:
+        _print_summary(campaign, record, planned_count)
+        skipped = 0 if is_model(target) else not_judged(load(target))
+        if skipped:
+            print(f"{skipped} of the file's own expectations were not judged: drawn faults may delay any single step.")
+
+    if is_interrupted:
         print(f"interrupted after {len(campaign.seeds):,} of {len(seeds):,} schedules", file=sys.stderr)
         return Exit.INTERRUPTED
     if campaign.broken[CRASH]:
         return Exit.OUR_FAULT
     if campaign.violating:
         return Exit.NOT_HELD
-    missing = [f"{name} was never reached" for name in campaign.unreached] if not campaign.is_tested else []
+    if gaps := _describe_gaps(campaign, planned_count):
+        print(f"NOT TESTED  {'; '.join(gaps)}", file=sys.stderr if output.json else sys.stdout)
+        return Exit.NOT_TESTED
+    return Exit.HELD
+
+
+def _check_byzantine_target(target: str, schedule: Scenario) -> None:
+    """Raise UsageError unless the target is a single consensus model that tolerates Byzantine offices."""
+    if not is_model(target) or schedule.ledgers or MODELS[schedule.consensus.model].trust != "may lie":
+        byzantine_models = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
+        raise UsageError(
+            f"--liars is for a model that tolerates them ({byzantine_models}), not for '{truncate(target)}'"
+        )
+
+
+def _print_progress(campaign: Campaign, planned_count: int | None) -> None:
+    total = "" if planned_count is None else f" of {planned_count:,}"
+    print(f"  {len(campaign.seeds):,}{total} schedules, {len(campaign.violating)} broke", flush=True)
+
+
+def _write_results(search: Search, campaign: Campaign, record: dict[str, object], digest_lines: list[str]) -> None:
+    """Write the files that `--record`, `--digests` and `--coverage` ask for."""
+    coverage_lines = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
+    for path, text in (
+        (search.record, json.dumps(record, indent=1) + "\n"),
+        (search.digests, "".join(digest_lines)),
+        (search.coverage, "".join(("state\tevent\tschedules\n", *coverage_lines))),
+    ):
+        if path is not None:
+            write_whole(path, text, "another place")
+
+
+def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:
+    """List what the campaign left untested. `planned_count` is None if only the time budget limited it."""
+    gaps: list[str] = []
+    if not campaign.is_tested:
+        gaps += [f"{name} was never reached" for name in campaign.unreached]
     if campaign.seeds and not campaign.tested:
-        missing.append("no check was put to the test")
-    if not only_time and len(campaign.seeds) < len(seeds):
-        missing.append(f"the time was over after {len(campaign.seeds):,} of {len(seeds):,} schedules")
-    if missing:
-        print(f"NOT TESTED  {'; '.join(missing)}", file=sys.stderr if output.json else sys.stdout)
-    return Exit.NOT_TESTED if missing else Exit.HELD
+        gaps.append("no check was put to the test")
+    if planned_count is not None and len(campaign.seeds) < planned_count:
+        gaps.append(f"the time was over after {len(campaign.seeds):,} of {planned_count:,} schedules")
+    return gaps
 
 
-def _cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates, ...]:
-    """The cells of a comparison that `--where` leaves; none where the target has no cells."""
+def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates, ...]:
+    """Return the cells of a comparison that `--where` selects. Empty if the target is no comparison."""
     try:
-        comparing = None if is_model(target) else load(target).compare
+        comparison = None if is_model(target) else load(target).compare
     except UsageError as error:
         raise UsageError(f"{error}; models: {', '.join(MODELS)}; or {LEDGERS}, or {LAW}") from None
-    if comparing is not None:
-        return tuple(cell.choice for cell in cells_where(comparing, where))
+    if comparison is not None:
+        return tuple(cell.choice for cell in cells_where(comparison, where))
     if where:
         raise UsageError(f"--where {where[0]} chooses cells of a comparison, and '{truncate(target)}' is none")
     return ()
 
 
-def _room_for_results(search: Search) -> None:
+def _check_output_paths(search: Search) -> None:
     """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
     options = (("--record", search.record), ("--digests", search.digests), ("--coverage", search.coverage))
     files = [(option, path) for option, path in options if path is not None]
-    for (first, one), (second, other) in combinations(files, 2):
-        if _is_same(one, other):
-            raise UsageError(f"{first} and {second} both write {one}; write {second} with another file")
+    for (first_option, first_path), (second_option, second_path) in combinations(files, 2):
+        if _is_same_file(first_path, second_path):
+            raise UsageError(
+                f"{first_option} and {second_option} both write {first_path}; write {second_option} with another file"
+            )
     for option, path in files:
         writable(path, f"another file with {option} FILE")
     ready(search.found, "another folder with --found DIR")
     with suppress(OSError):
-        search.found.rmdir()  # it is made again for the first finding
+        search.found.rmdir()  # it is created again for the first finding
 
 
-def _is_same(one: Path, other: Path) -> bool:
-    """True for one file under two names; two results may well go to one pipe or device."""
-    return one.resolve() == other.resolve() and (one.is_file() or not one.exists())
+def _is_same_file(first: Path, second: Path) -> bool:
+    """Return whether both paths name the same regular file. Two results may share a pipe or device."""
+    return first.resolve() == second.resolve() and (first.is_file() or not first.exists())
 
 
-def _played(
+def _run_schedules(
     target: str, cells: tuple[CellCoordinates, ...], seeds: list[int], search: Search, deadline: Deadline
 ) -> Iterator[tuple[Lineage, Played]]:
-    """In the order of seeds, a few at a time, until the deadline is over."""
+    """Run the schedules in batches until the deadline passes, and yield their results in the order of the seeds."""
     pool = WorkerPool(search.jobs)
-    is_shared = pool.processes > 1 and len(seeds) > _WITHOUT_WORKERS
-    size = 10 if target == LAW else 2 if target not in MODELS else 4 if is_shared else _WITHOUT_WORKERS
-    if is_shared and target in MODELS:
+    uses_workers = pool.processes > 1 and len(seeds) > _MAX_SCHEDULES_WITHOUT_WORKERS
+    batch_size = _choose_batch_size(target, uses_workers=uses_workers)
+    if uses_workers and target in MODELS:
         preload(target)
-    corpus, together = Corpus(), _GENERATION if search.guided else len(seeds)
-    work = partial(_play, target, cells, search)
-    with Processes(work, pool.processes) as workers:
-        for first in range(0, len(seeds), together):
-            some = seeds[first : first + together]
-            plan = corpus.planned(some) if search.guided else [(seed,) for seed in some]
-            parts = [plan[start : start + size] for start in range(0, len(plan), size)]
-            # Workers inherit the modules and sentences that the first two parts load.
-            here = 2 if first == 0 and target in MODELS else 0
-            for part in chain(map(work, parts[:here]), workers.map(parts[here:])):
-                for lineage, played in part:
+
+    corpus = Corpus()
+    generation_size = _GENERATION if search.guided else len(seeds)
+    run_batch = partial(_run_batch, target, cells, search)
+    with Processes(run_batch, pool.processes) as workers:
+        for offset in range(0, len(seeds), generation_size):
+            generation = seeds[offset : offset + generation_size]
+            lineages = corpus.planned(generation) if search.guided else [(seed,) for seed in generation]
+            batches = [lineages[start : start + batch_size] for start in range(0, len(lineages), batch_size)]
+            # The first two batches run in this process, so that workers inherit the modules and sentences they load.
+            local_count = 2 if offset == 0 and target in MODELS else 0
+            for results in chain(map(run_batch, batches[:local_count]), workers.map(batches[local_count:])):
+                for lineage, result in results:
                     if search.guided:
-                        corpus.add(lineage, played.pairs)
-                    yield lineage, played
+                        corpus.add(lineage, result.pairs)
+                    yield lineage, result
                 if deadline.is_over:
                     return
 
 
-def _play(
-    target: str, cells: tuple[CellCoordinates, ...], search: Search, plan: list[Lineage]
+def _choose_batch_size(target: str, *, uses_workers: bool) -> int:
+    if target == LAW:
+        return 10
+    if target not in MODELS:
+        return 2
+    return 4 if uses_workers else _MAX_SCHEDULES_WITHOUT_WORKERS
+
+
+def _run_batch(
+    target: str, cells: tuple[CellCoordinates, ...], search: Search, batch: list[Lineage]
 ) -> list[tuple[Lineage, Played]]:
-    return [(one, _one(target, partial(_schedule, target, cells, search, one), one[-1], search)) for one in plan]
+    results = []
+    for lineage in batch:
+        build_schedule = partial(_build_schedule, target, cells, search, lineage)
+        results.append((lineage, _run_schedule(target, build_schedule, lineage[-1], search)))
+    return results
 
 
-def _schedule(target: str, cells: tuple[CellCoordinates, ...], search: Search, lineage: Lineage) -> Scenario:
+def _build_schedule(target: str, cells: tuple[CellCoordinates, ...], search: Search, lineage: Lineage) -> Scenario:
     return variant_of(target, lineage, cells, liars=search.liars, draw=search.draw)
 
 
-def _one(target: str, drawn: Callable[[], Scenario], seed: int, search: Search) -> Played:
-    """Draw and run one schedule. A bug in ipchain becomes a finding with its traceback, and the campaign continues."""
+def _run_schedule(target: str, build_schedule: Callable[[], Scenario], seed: int, search: Search) -> Played:
+    """Build and run a schedule. A bug in ipchain becomes a finding with its traceback, and the campaign continues."""
     try:
-        played = play_for(target, drawn(), search.signatures)
+        result = play_for(target, build_schedule(), search.signatures)
     except (MemoryError, ComputerError):
         raise
     except BrokenProgram as error:
@@ -286,142 +349,166 @@ def _one(target: str, drawn: Callable[[], Scenario], seed: int, search: Search) 
     except PluginError as error:
         return Played(seed, "", 0, 0, (PLUGIN_CRASH,), (), (Breach(PLUGIN_CRASH, str(error), (error.place,)),))
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
-        said = traceback.format_exc().rstrip()
-        return Played(seed, "", 0, 0, (CRASH,), (), (Breach(CRASH, said, (said.rpartition("\n")[2],)),))
-    return replace(played, seed=seed)
+        traceback_text = traceback.format_exc().rstrip()
+        last_line = traceback_text.rpartition("\n")[2]
+        return Played(seed, "", 0, 0, (CRASH,), (), (Breach(CRASH, traceback_text, (last_line,)),))
+    return replace(result, seed=seed)
 
 
-def _repeat(
+def _check_hash_seeds(
     campaign: Campaign,
     cells: tuple[CellCoordinates, ...],
-    novel: list[tuple[Lineage, str]],
+    novel_runs: list[tuple[Lineage, str]],
     search: Search,
-    other: Process,
+    rerun_process: Process,
     at_least: int,
 ) -> None:
-    """Play some of the schedules that reached a new pair again, under other hash seeds."""
-    count = min(max(at_least, len(campaign.seeds) // _REPEATED_ONE_IN), _MOST_REPEATED, len(novel))
-    chosen = [novel[number * len(novel) // count] for number in range(count)]
-    if not chosen:
+    """Rerun a sample of the schedules that added coverage under other hash seeds, and report traces that differ."""
+    wanted_count = max(at_least, len(campaign.seeds) // _REPEATED_ONE_IN)
+    count = min(wanted_count, _MAX_REPEATED, len(novel_runs))
+    sample = [novel_runs[number * len(novel_runs) // count] for number in range(count)]
+    if not sample:
         return
-    schedules = [_schedule(campaign.target, cells, search, lineage) for lineage, _ in chosen]
+
+    schedules = [_build_schedule(campaign.target, cells, search, lineage) for lineage, _ in sample]
     campaign.tested[SAME_TRACE] = count
-    for place in differing(schedules, other, [digest for _, digest in chosen], begun=1):
-        seed, file = chosen[place][0][-1], search.found / f"{schedules[place].name}{SUFFIX}"
+    for index in differing(schedules, rerun_process, [digest for _, digest in sample], begun=1):
+        schedule = schedules[index]
+        lineage, _ = sample[index]
+        seed = lineage[-1]
         campaign.broken[SAME_TRACE] += 1
         campaign.violating.append(seed)
-        has_code = schedules[place].has_code
-        why = not_repeatable(seed) if has_code else "the trace depends on the order of a set"
-        print(f"seed {seed}: {SAME_TRACE}: {why}", flush=True)
-        _keep(campaign.target, schedules[place], seed, (SAME_TRACE,), file, search)
-        again = f"ipchain run {shlex.quote(str(file))}{' --allow-code' * has_code}"
-        print(f"  Reproduce: PYTHONHASHSEED=1 {again}, and again with 2", flush=True)
+
+        reason = not_repeatable(seed) if schedule.has_code else "the trace depends on the order of a set"
+        print(f"seed {seed}: {SAME_TRACE}: {reason}", flush=True)
+        file = search.found / f"{schedule.name}{SUFFIX}"
+        _save_schedule(campaign.target, schedule, seed, (SAME_TRACE,), file, search)
+        code_option = " --allow-code" if schedule.has_code else ""
+        rerun_command = f"ipchain run {shlex.quote(str(file))}{code_option}"
+        print(f"  Reproduce: PYTHONHASHSEED=1 {rerun_command}, and again with 2", flush=True)
 
 
-def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], file: Path, search: Search) -> None:
+def _save_schedule(
+    target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: Search
+) -> None:
     options = f" --draw {search.draw}" if is_model(target) else ""
     if search.liars:
         options += " --liars"
-    head = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(broken)}.\n"
-    write_whole(file, head + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
+    header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(failed_checks)}.\n"
+    write_whole(file, header + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
     for name, raw in files_beside(schedule):
         write_whole(file.parent / name, raw, "another folder with --found DIR")
 
 
-def _tell(target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, played: Played, search: Search) -> bool:
-    """Report the violations, check that they reproduce, and write the schedule as a file. False if there is none."""
-    for breach in played.breaches:
-        print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
-    has_crashed = CRASH in played.broken or PLUGIN_CRASH in played.broken
+def _report_violations(
+    target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, result: Played, search: Search
+) -> bool:
+    """Print the violations, check that they reproduce, and save the schedule. Return whether a file was written."""
+    for breach in result.breaches:
+        print(f"seed {result.seed}: {breach.check}: {breach.observed}", flush=True)
+
+    has_crashed = CRASH in result.broken or PLUGIN_CRASH in result.broken
     try:
-        schedule = _schedule(target, cells, search, lineage)
+        schedule = _build_schedule(target, cells, search, lineage)
     except Exception:
         if not has_crashed:
             raise
         print("  No file: the crash came while the schedule was drawn.", flush=True)
         return False
-    if not has_crashed and (again := play_for(target, schedule, search.signatures)).digest != played.digest:
-        if schedule.plugins:
-            raise not_repeatable(played.seed)
-        raise AssertionError(f"seed {played.seed} left two different traces: {played.digest}, {again.digest}")
-    if target == LAW and not has_crashed:
-        schedule = smallest(schedule, partial(_fails_alike, played, search))
+
+    if not has_crashed:
+        rerun = play_for(target, schedule, search.signatures)
+        if rerun.digest != result.digest:
+            if schedule.plugins:
+                raise not_repeatable(result.seed)
+            raise AssertionError(f"seed {result.seed} left two different traces: {result.digest}, {rerun.digest}")
+        if target == LAW:
+            schedule = smallest(schedule, partial(_fails_alike, result, search))
+
     file = search.found / f"{schedule.name}{SUFFIX}"
-    _keep(target, schedule, played.seed, played.broken, file, search)
-    allowed = " --allow-code" * schedule.has_code
-    print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{allowed}", flush=True)
-    print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{allowed}", flush=True)
+    _save_schedule(target, schedule, result.seed, result.broken, file, search)
+    code_option = " --allow-code" if schedule.has_code else ""
+    print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{code_option}", flush=True)
+    print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{code_option}", flush=True)
     return True
 
 
-def _fails_alike(played: Played, search: Search, story: Scenario) -> bool:
-    """True if a shorter story raises the same alarms. One that crashes does not."""
-    again = _one(LAW, lambda: story, played.seed, search)
-    return [one.kind for one in again.breaches] == [one.kind for one in played.breaches]
+def _fails_alike(original: Played, search: Search, candidate: Scenario) -> bool:
+    """Return whether a shortened scenario has the same kinds of violation as the original. A crash does not count."""
+    result = _run_schedule(LAW, lambda: candidate, original.seed, search)
+    return [breach.kind for breach in result.breaches] == [breach.kind for breach in original.breaches]
 
 
-def _shrink(
+def _shrink_findings(
     target: str,
     cells: tuple[CellCoordinates, ...],
     findings: Mapping[tuple[str, tuple[str, ...]], Lineage],
     search: Search,
 ) -> None:
-    """The smallest case of every kind of finding, from the first schedule that showed it."""
+    """Shrink the first schedule that showed each kind of finding, and save the result as a regression test."""
     from ipchain.cli.shrink import REGRESSIONS, describe, save  # noqa: PLC0415 - few campaigns shrink
     from ipchain.search.shrinking.shrink import shrink  # noqa: PLC0415 - the same
 
     for (check, _), lineage in findings.items():
-        left = Deadline.after(_SHRUNK_WITHIN_US).left_us
-        schedule = _schedule(target, cells, search, lineage)
-        small = shrink(schedule, check, left=left, where=WorkerPool(search.jobs), signatures=search.signatures)
-        if small is not None:
-            print(describe(*save(small, REGRESSIONS, search.signatures)), flush=True)
+        time_left = Deadline.after(_SHRINK_BUDGET_US).left_us
+        schedule = _build_schedule(target, cells, search, lineage)
+        shrunk = shrink(schedule, check, left=time_left, where=WorkerPool(search.jobs), signatures=search.signatures)
+        if shrunk is not None:
+            print(describe(*save(shrunk, REGRESSIONS, search.signatures)), flush=True)
 
 
-def _conclude(campaign: Campaign, record: dict[str, object], planned: int | None) -> None:
+def _print_summary(campaign: Campaign, record: dict[str, object], planned_count: int | None) -> None:
     for name, count in campaign.tested.items():
-        broke = f", broke in {campaign.broken[name]:,}" if campaign.broken[name] else ""
+        failures = f", broke in {campaign.broken[name]:,}" if campaign.broken[name] else ""
         if campaign.uncounted[name]:
-            broke += f", broke in {campaign.uncounted[name]:,} (not guaranteed)"
-        print(f"  {name:<32} tested in {count:,}{broke}")
-        for why, times in campaign.excuses.get(name, {}).items():
-            print(f"    no alarm in {times:,}: {why}")
+            failures += f", broke in {campaign.uncounted[name]:,} (not guaranteed)"
+        print(f"  {name:<32} tested in {count:,}{failures}")
+        for reason, times in campaign.excuses.get(name, {}).items():
+            print(f"    no alarm in {times:,}: {reason}")
+
     for name, count in campaign.reached.items():
         print(f"  reached in {count:>7,}  {name}")
     for name in campaign.unreached:
         print(f"  never reached       {name}")
     print(f"  {len(campaign.pairs):,} pairs of state and event; the last new one in schedule {campaign.last_new:,}")
-    for what, names in (("never sent", campaign.never_sent), ("never refused as", campaign.never_refused)):
+    for label, names in (("never sent", campaign.never_sent), ("never refused as", campaign.never_refused)):
         if names:
-            print(f"  {what:<19} {', '.join(names)}")
-    played = len(campaign.seeds)
-    less = "" if planned is None or played == planned else f" of {planned:,}"
-    noun, work = "schedules", f"{campaign.messages:,} messages, {record['simulated_s']:,} s simulated"
+            print(f"  {label:<19} {', '.join(names)}")
+
+    run_count = len(campaign.seeds)
+    total = "" if planned_count is None or run_count == planned_count else f" of {planned_count:,}"
     if campaign.target == LAW:
-        noun, work = (
-            "stories",
-            ", ".join(f"{count:,} {name.replace('_', ' ')}" for name, count in campaign.counts.items()),
-        )
-    broken = f"{len(campaign.violating)} broke something"
-    print(f"{campaign.target}: {played:,}{less} {noun}, {broken}; {work} in {record['wall_s']:,} s")
+        noun = "stories"
+        workload = ", ".join(f"{count:,} {name.replace('_', ' ')}" for name, count in campaign.counts.items())
+    else:
+        noun = "schedules"
+        workload = f"{campaign.messages:,} messages, {record['simulated_s']:,} s simulated"
+    violations = f"{len(campaign.violating)} broke something"
+    print(f"{campaign.target}: {run_count:,}{total} {noun}, {violations}; {workload} in {record['wall_s']:,} s")
 
 
-def _seeds(text: str, shard: str, target: str) -> list[int]:
-    """The seeds of this shard. Which shard a seed is in depends on nothing but target and seed."""
-    read = _RANGE.fullmatch(text)
-    first, last = (int(read[1]), int(read[2] or read[1])) if read else (0, _MOST_SEEDS)
+def _parse_seeds(text: str, shard: str, target: str) -> list[int]:
+    """Parse `--seeds`, and return the seeds of this shard. A seed's shard depends only on the target and the seed."""
+    range_match = _RANGE.fullmatch(text)
+    if range_match:
+        first = int(range_match[1])
+        last = int(range_match[2] or range_match[1])
+    else:
+        first, last = 0, _MAX_SEEDS  # refused below, like a range that is too long
     if last < first:
         raise UsageError(f"--seeds {truncate(text)} runs backwards; write --seeds {last}-{first}")
-    if last - first >= _MOST_SEEDS:
-        raise UsageError(f"--seeds '{truncate(text)}' is no range of at most {_MOST_SEEDS:,}; write --seeds 0-9999")
+    if last - first >= _MAX_SEEDS:
+        raise UsageError(f"--seeds '{truncate(text)}' is no range of at most {_MAX_SEEDS:,}; write --seeds 0-9999")
     if not shard:
         return list(range(first, last + 1))
-    part = _SHARD.fullmatch(shard)
-    if part is None or not 1 <= int(part[1]) <= int(part[2]):
+
+    shard_match = _SHARD.fullmatch(shard)
+    if shard_match is None or not 1 <= int(shard_match[1]) <= int(shard_match[2]):
         raise UsageError(f"--shard {truncate(shard)} is no part of a whole; write --shard 1/4")
-    number, count = int(part[1]), int(part[2])
+    shard_number = int(shard_match[1])
+    shard_count = int(shard_match[2])
 
-    def shard_of(seed: int) -> int:
-        return int.from_bytes(sha256(f"{target}/{seed}".encode()).digest()[:8]) % count + 1
+    def find_shard(seed: int) -> int:
+        return int.from_bytes(sha256(f"{target}/{seed}".encode()).digest()[:8]) % shard_count + 1
 
-    return [seed for seed in range(first, last + 1) if shard_of(seed) == number]
+    return [seed for seed in range(first, last + 1) if find_shard(seed) == shard_number]

@@ -14,43 +14,49 @@ from ipchain.report.folder_names import folder_name
 def in_processes(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, jobs: int
 ) -> Iterator[Done]:
-    """Play the runs in `jobs` processes. An interruption lets the runs under way end early and keep what they have."""
-    waiting = {place: folder_name(scenario.name, planned.seed) for place, (planned, scenario) in enumerate(plan)}
-    under_way: dict[int, str] = {}
+    """Run the plan in `jobs` processes. After an interruption, the active runs end early and keep partial results."""
+    # The keys are indices into the plan. The values of `waiting` and `running` are the names of the runs' folders.
+    waiting = {index: folder_name(scenario.name, planned.seed) for index, (planned, scenario) in enumerate(plan)}
+    running: dict[int, str] = {}
     finished: dict[int, Done] = {}
-    told = 0
-    with Processes(partial(_play, settings), jobs) as workers:
+    next_to_yield = 0
+
+    with Processes(partial(_run_in_worker, settings), jobs) as workers:
         try:
             while True:
-                while len(under_way) < workers.most and not deadline.is_over:
+                while len(running) < workers.most and not deadline.is_over:
                     # Runs of one name and seed compete for folders, so each waits for the one before it in the plan.
-                    place = next((place for place, name in waiting.items() if name not in under_way.values()), None)
-                    if place is None:
+                    index = next((index for index, name in waiting.items() if name not in running.values()), None)
+                    if index is None:
                         break
-                    under_way[place] = waiting.pop(place)
-                    workers.start(place, (plan[place][0], deadline.left_us()))
-                if not under_way:
+                    running[index] = waiting.pop(index)
+                    planned, _ = plan[index]
+                    workers.start(index, (planned, deadline.left_us()))
+                if not running:
                     break
+
                 try:
                     workers.wait()
                 except KeyboardInterrupt:
                     waiting.clear()
                     workers.interrupt()
                     continue
-                place, done = workers.take()
-                del under_way[place]
-                finished[place] = done
-                if should_stop(done):
+
+                index, result = workers.take()
+                del running[index]
+                finished[index] = result
+                if should_stop(result):
                     waiting.clear()
-                while told in finished:
-                    yield finished.pop(told)
-                    told += 1
+                while next_to_yield in finished:
+                    yield finished.pop(next_to_yield)
+                    next_to_yield += 1
         finally:
             workers.interrupt()
             workers.wait_for_all()
-    yield from (finished[place] for place in sorted(finished))  # those behind a run that never started
+
+    yield from (finished[index] for index in sorted(finished))  # those that follow a run that never started
 
 
-def _play(settings: RunSettings, item: tuple[PlannedRun, Micros | None]) -> Done:
-    planned, left_us = item
-    return play(planned, settings, progress=lambda _progress: check_interrupt(), wall_time_us=left_us)
+def _run_in_worker(settings: RunSettings, task: tuple[PlannedRun, Micros | None]) -> Done:
+    planned, remaining_us = task
+    return play(planned, settings, progress=lambda _progress: check_interrupt(), wall_time_us=remaining_us)

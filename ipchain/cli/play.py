@@ -1,4 +1,4 @@
-"""Play planned runs in this process and save their folders."""
+"""Execute the planned runs of `ipchain run` in this process, and save their folders."""
 
 import os
 from collections.abc import Callable, Iterable, Iterator
@@ -47,7 +47,7 @@ class RunSettings(Struct, frozen=True):
 
 
 class Done(Struct, frozen=True):
-    """A finished, saved run."""
+    """A finished, saved run: its plan, its data for the terminal (`shown`), and its exit code."""
 
     planned: PlannedRun
     shown: ShownRun
@@ -55,9 +55,10 @@ class Done(Struct, frozen=True):
 
 
 class ComparisonDone(Struct, frozen=True):
-    """A finished, saved comparison, with its summary in each format. `last` says so if the register broke.
+    """A finished, saved comparison, with its summary in each format.
 
-    `alerts` are the messages of `report.alerts`, each with its scenario and cell.
+    `last` is the closing line that reports a broken register, if there is one. `alerts` are the messages of
+    `report.alerts`, each with its scenario and cell.
     """
 
     folder: Path
@@ -79,7 +80,7 @@ class Batch(Struct, frozen=True):
 
 
 ShouldStop = Callable[[Done], bool]
-"""True when no more runs shall begin after this one."""
+"""Returns True if no more runs should start after this one."""
 
 ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
 
@@ -87,12 +88,12 @@ ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
 def one_by_one(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, progress_display: ProgressDisplay
 ) -> Iterator[Done]:
-    """Play the runs here, each with its progress shown, until there are enough or the deadline is over."""
+    """Execute the runs one after another, showing progress, until `should_stop` says so or the deadline passes."""
     for planned, scenario in plan:
         if deadline.is_over:
             return
         with progress_display(planned) as display:
-            done = play(
+            finished_run = play(
                 planned,
                 settings,
                 scenario=scenario,
@@ -101,8 +102,8 @@ def one_by_one(
                 observer=display.observer,
                 wall_time_us=deadline.left_us(),
             )
-        yield done
-        if should_stop(done):
+        yield finished_run
+        if should_stop(finished_run):
             return
 
 
@@ -116,21 +117,22 @@ def play(
     observer: Observer | None = None,
     wall_time_us: Micros | None = None,
 ) -> Done:
-    """Load (unless it is loaded), play, judge and file one run.
+    """Run one scenario, evaluate it and save its folder. The scenario is loaded unless it is passed in.
 
-    `wall_time_us` is what is left for it; the scenario's own budget holds as well. `writes` is told when the run is
-    over and its report is being written; what is shown as the time it took covers both.
+    `wall_time_us` is the time left for the run; the scenario's own budget applies as well. `writes` is called when the
+    run is over and its report is about to be written. The elapsed time in the result covers both.
     """
     if scenario is None:
         scenario = load(planned.scenario, overrides=planned.overrides, allow_large=planned.allow_large)
     scenario = replace(scenario, seed=planned.seed)
+
     stopwatch = Stopwatch()
     result = run(
         scenario,
         signatures=settings.signatures,
         strict=settings.strict,
         progress=progress,
-        wall_time_us=_smaller(wall_time_us, budget_us(scenario, settings.transport, settings.speed)),
+        wall_time_us=_pick_tighter_limit(wall_time_us, budget_us(scenario, settings.transport, settings.speed)),
         transport=settings.transport,
         speed=settings.speed,
         observer=observer,
@@ -138,12 +140,16 @@ def play(
     invocation = stopwatch.invocation(*settings.command)
     if writes is not None:
         writes(Progress(result.ended_at_us, scenario.duration_us, 0, 0, is_over=True))
+
+    is_interrupted = False
     try:
-        causes, is_interrupted = causes_of(RunFacts(result), searches=settings.searches_causes), False
-    except KeyboardInterrupt:  # the run itself is whole, and is kept
-        causes, is_interrupted = ((),) * len(questions_of(scenario)), True
+        causes = causes_of(RunFacts(result), searches=settings.searches_causes)
+    except KeyboardInterrupt:  # the run itself is complete, and is still saved
+        causes = ((),) * len(questions_of(scenario))
+        is_interrupted = True
+
     keep_trace = settings.keep_trace or ("failures" if is_ci() else "all")
-    filed = file_run(
+    saved = file_run(
         result,
         settings.runs,
         invocation,
@@ -151,16 +157,22 @@ def play(
         language=settings.language,
         causes=causes,
     )
-    again = reproduce_run(filed.summary, planned.scenario)
-    again += " --allow-large" if planned.allow_large else ""
-    again += " --why" if settings.searches_causes else ""
-    in_all_us = stopwatch.invocation().took_us
-    shown = ShownRun(filed.summary, filed.folder, filed.outcome, again, in_all_us, filed.language, filed.diagram)
-    return Done(planned, shown, Exit.INTERRUPTED if is_interrupted else code_of(filed.summary))
+
+    rerun_command = reproduce_run(saved.summary, planned.scenario)
+    if planned.allow_large:
+        rerun_command += " --allow-large"
+    if settings.searches_causes:
+        rerun_command += " --why"
+    elapsed_us = stopwatch.invocation().took_us
+    display_data = ShownRun(
+        saved.summary, saved.folder, saved.outcome, rerun_command, elapsed_us, saved.language, saved.diagram
+    )
+    exit_code = Exit.INTERRUPTED if is_interrupted else code_of(saved.summary)
+    return Done(planned, display_data, exit_code)
 
 
 def code_of(summary: Summary) -> Exit:
-    """The exit code of one run."""
+    """Return the exit code for the result of one run."""
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":
@@ -170,10 +182,10 @@ def code_of(summary: Summary) -> Exit:
     return Exit.HELD
 
 
-def _smaller(first: Micros | None, second: Micros | None) -> Micros | None:
+def _pick_tighter_limit(first: Micros | None, second: Micros | None) -> Micros | None:
     return min((bound for bound in (first, second) if bound is not None), default=None)
 
 
 def is_ci() -> bool:
-    """True on a build server."""
+    """Return whether this process runs on a build server."""
     return os.environ.get("CI", "").lower() not in ("", "0", "false")

@@ -26,63 +26,71 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 
-_UNWATCHED_US: Final = 30 * SECOND
-"""The time until the first line of progress where scripts read standard error, which may take any line for trouble."""
+_UNATTENDED_PROGRESS_DELAY_US: Final = 30 * SECOND
+"""The delay before the first progress line if a script reads standard error: it may take any line for an error."""
 
 
 def transport_label(settings: RunSettings, duration_us: Micros | None = None) -> str:
-    """How runs are played. With the total duration of live runs: how long they take, and how to shorten that."""
+    """Describe the transport. Given the total duration of live runs, add how long they take and how to shorten that."""
     if settings.transport == "simulated":
         return "simulated"
-    label = f"live over {settings.transport}" + ("" if settings.speed == 1 else f", speed {settings.speed}")
+    label = f"live over {settings.transport}"
+    if settings.speed != 1:
+        label += f", speed {settings.speed}"
     if settings.speed == "max" or duration_us is None:
         return label
-    takes = format_duration(ceil(duration_us / settings.speed / SECOND) * SECOND)
-    faster = "a higher --speed" if settings.transport in BY_PROCESSES else "--speed max"
-    if settings.transport in BY_PROCESSES and settings.speed == 1:
-        faster = "--speed 5"
-    return f"{label}, takes about {takes} (less with {faster})"
+
+    wall_time = format_duration(ceil(duration_us / settings.speed / SECOND) * SECOND)
+    if settings.transport not in BY_PROCESSES:
+        faster_option = "--speed max"
+    elif settings.speed == 1:
+        faster_option = "--speed 5"
+    else:
+        faster_option = "a higher --speed"
+    return f"{label}, takes about {wall_time} (less with {faster_option})"
 
 
 class Printer:
-    """Prints progress, verdicts and the conclusion."""
+    """Prints progress, verdicts and the conclusion. `alone` is True if the command has a single run."""
 
     def __init__(self, output: Output, *, alone: bool) -> None:
         self.output = output
-        self._alone = alone
+        self._is_single_run = alone
         stream = sys.stderr if output.json else sys.stdout
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.terminal = Terminal(stream, colour=colour, width=find_width(stream))
-        self._head: Paragraph | None = None
+        self._header: Paragraph | None = None
         self._next_steps: list[Paragraph] = []
         self._is_live = False
-        self._before: ShownRun | None = None
+        self._previous_run: ShownRun | None = None
 
-    def open(self, planned: Plan, settings: RunSettings) -> None:
-        """Announce how long live runs will take. The header is printed below the answer."""
-        if self.output.quiet or not planned:
+    def open(self, plan: Plan, settings: RunSettings) -> None:
+        """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
+        if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
-        self.announce(settings, sum(scenario.duration_us for _, scenario in planned))
-        if self._alone:
-            run, scenario = planned[0]
+        self.announce(settings, sum(scenario.duration_us for _, scenario in plan))
+        if self._is_single_run:
+            run, scenario = plan[0]
             signatures = "ed25519" if settings.transport in BY_PROCESSES else settings.signatures
-            self._head = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings), signatures)
+            self._header = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings), signatures)
             if not self._is_live:
                 self._next_steps = list(offer_next_steps(scenario, run.scenario))
         elif self._is_live:
-            self._head = Paragraph(f"ipchain {VERSION} · {transport_label(settings)}", "faint")
+            self._header = Paragraph(f"ipchain {VERSION} · {transport_label(settings)}", "faint")
 
     def announce(self, settings: RunSettings, duration_us: Micros) -> None:
-        """Say on standard error how long live runs of this total duration will take."""
+        """Print on standard error how long live runs of this total duration will take."""
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
             print(f"  {transport_label(settings, duration_us)}", file=sys.stderr, flush=True)
 
     @contextmanager
     def progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
-        """The progress display of this run. In a pipe it goes to standard error, so that the answer comes first."""
-        name = "running" if self._alone else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
+        """Open the run's progress display. In a pipe it goes to standard error, so that the answer comes first."""
+        name = (
+            "running" if self._is_single_run else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
+        )
         if self.output.quiet:
             yield progress.RunDisplay(progress.silence)
         elif self._is_live:
@@ -105,39 +113,43 @@ class Printer:
         if self.is_terminal:
             return progress.bar(self.terminal.stream, name)
         is_watched = sys.stderr.isatty() or is_ci()
-        return progress.plain_lines(sys.stderr, name, first_us=SECOND if is_watched else _UNWATCHED_US)
+        return progress.plain_lines(sys.stderr, name, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US)
 
-    def print_run(self, done: Done) -> None:
-        """The verdicts of a run that is over."""
-        shown, verbose = done.shown, self.output.verbose
+    def print_run(self, finished_run: Done) -> None:
+        """Print the verdicts of a finished run."""
+        run = finished_run.shown
+        verbose = self.output.verbose
         if self.output.quiet:
-            self.terminal.draw(failures(shown))
-        elif self._alone:
-            self.terminal.draw(one_run(shown, verbose=verbose, head=self._head))
+            self.terminal.draw(failures(run))
+        elif self._is_single_run:
+            self.terminal.draw(one_run(run, verbose=verbose, head=self._header))
         else:
-            self.terminal.draw(one_of_several(shown, verbose=verbose, before=self._before))
-            self._before = shown
+            self.terminal.draw(one_of_several(run, verbose=verbose, before=self._previous_run))
+            self._previous_run = run
         if is_github(os.environ):
-            self.print_lines(annotations(shown.summary, done.planned.scenario))
+            self.print_lines(annotations(run.summary, finished_run.planned.scenario))
 
     def print_repetition(self, batch: Batch, folder: Path) -> None:
-        """If the batch repeats a stored run, say how the new folder compares with it."""
+        """If the batch repeats a stored run, print how the new folder compares with it."""
         lines = [] if batch.compare is None else list(batch.compare(folder))
         if lines and not self.output.quiet:
             self.print_lines([*lines, ""])
 
-    def conclude(self, finished: Sequence[Done], planned: int, code: Exit) -> None:
-        """The last lines."""
-        if len(finished) < planned:
-            self.print_lines([f"not started: {planned - len(finished)} of {planned} runs"])
-        quiet = self.output.quiet and code is Exit.HELD
-        if finished and not quiet:
-            if self._head and not self._alone:
-                self.terminal.draw((self._head,))
-            verdict = together([done.shown.summary for done in finished]).verdict
-            self.terminal.draw(conclusion([done.shown for done in finished], verdict, code.value))
-            if code is Exit.HELD:
-                self.terminal.draw(self._next_steps)
+    def conclude(self, finished: Sequence[Done], planned_count: int, exit_code: Exit) -> None:
+        """Print the closing lines: the number of runs not started, the overall verdict, and any next steps."""
+        if len(finished) < planned_count:
+            self.print_lines([f"not started: {planned_count - len(finished)} of {planned_count} runs"])
+        is_quiet_success = self.output.quiet and exit_code is Exit.HELD
+        if not finished or is_quiet_success:
+            return
+
+        if self._header and not self._is_single_run:
+            self.terminal.draw((self._header,))
+        runs = [finished_run.shown for finished_run in finished]
+        verdict = together([run.summary for run in runs]).verdict
+        self.terminal.draw(conclusion(runs, verdict, exit_code.value))
+        if exit_code is Exit.HELD:
+            self.terminal.draw(self._next_steps)
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""

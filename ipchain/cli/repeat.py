@@ -34,7 +34,7 @@ class StoredRun:
     """A run or comparison folder. It is read at once, because an identical repetition replaces it."""
 
     def __init__(self, folder: Path) -> None:
-        """Raises UsageError for a damaged folder."""
+        """Read the folder. Raises UsageError if it is damaged."""
         self._name = str(folder.parent / folder.readlink() if folder.is_symlink() else folder)
         self._folder = folder.resolve()  # `latest` will move
         self._files = ResultFolder(self._folder)
@@ -46,36 +46,52 @@ class StoredRun:
         )
 
     def batch(self, settings: RunSettings) -> Batch:
-        """The work that repeats it. `settings` supplies what the folder does not decide."""
-        summary, scenario, files = self._summary, self._scenario(), self._provenance.files_sha256
-        if any(one.old_reading for one in scenario.whole.holdings):
+        """Plan the repetition. `settings` supplies what the folder does not determine."""
+        summary = self._summary
+        scenario = self._scenario()
+        if any(holding.old_reading for holding in scenario.whole.holdings):
             print(f"warning: {OLD_READING}", file=sys.stderr)
+
         origin = summary.made_from
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
-        for page_data in {FILE, SHOWN, ledgers.FILE} & files.keys():
-            language = self._files.read(page_data, msgspec.json.decode)["language"]
+        stored_files = self._provenance.files_sha256
+        for page_data_file in {FILE, SHOWN, ledgers.FILE} & stored_files.keys():
+            language = self._files.read(page_data_file, msgspec.json.decode)["language"]
             settings = replace(settings, language=settings.language or language)
-        traces = sum(name.endswith(EVENTS) for name in files)
+
+        trace_count = sum(name.endswith(EVENTS) for name in stored_files)
         if isinstance(summary, Summary):
-            if summary.live is not None and settings.speed == 1:
-                speed = summary.live.speed
-                settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
-            listed = {text for question in questions_of(scenario) for text in question.but_for}
-            causes = summary.answer.questions[0].but_for if summary.answer and summary.answer.questions else ()
-            if any(one.change not in listed and "+" not in one.change for one in causes):
-                settings = replace(settings, searches_causes=True)
-            run = PlannedRun(self._name, summary.made_from.seed)
-            return Batch(
-                ((run, scenario),), (), replace(settings, keep_trace="all") if traces else settings, self.compare
-            )
-        assert scenario.compare is not None
-        seeds = summary.made_from.seeds
-        cells = tuple(cell for cell in scenario.compare.cells if cell.name in summary.made_from.cells)
-        if traces == len(cells) * len(seeds):
+            return self._plan_run(summary, scenario, settings, trace_count)
+        return self._plan_comparison(summary, scenario, settings, trace_count)
+
+    def _plan_run(self, summary: Summary, scenario: Scenario, settings: RunSettings, trace_count: int) -> Batch:
+        if summary.live is not None and settings.speed == 1:
+            speed = summary.live.speed
+            settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
+
+        # A single change that the scenario does not list under `but_for` must have come from `--why`.
+        listed_changes = {change for question in questions_of(scenario) for change in question.but_for}
+        causes = summary.answer.questions[0].but_for if summary.answer and summary.answer.questions else ()
+        if any(cause.change not in listed_changes and "+" not in cause.change for cause in causes):
+            settings = replace(settings, searches_causes=True)
+        if trace_count:
             settings = replace(settings, keep_trace="all")
+
+        run = PlannedRun(self._name, summary.made_from.seed)
+        return Batch(((run, scenario),), (), settings, self.compare)
+
+    def _plan_comparison(
+        self, summary: ComparisonSummary, scenario: Scenario, settings: RunSettings, trace_count: int
+    ) -> Batch:
+        assert scenario.compare is not None
+        origin = summary.made_from
+        cells = tuple(cell for cell in scenario.compare.cells if cell.name in origin.cells)
+        if trace_count == len(cells) * len(origin.seeds):
+            settings = replace(settings, keep_trace="all")
+
         command = self._files.read(SHOWN, msgspec.json.decode)["command"]
         selection = Selection(overrides=origin.overrides, allow_large=True)
-        comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, seeds, selection, command)
+        comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, origin.seeds, selection, command)
         if self._has_advice:
             keys = (summary.runs_sha256, encode_cell_verdicts(summary))
             comparison = replace(comparison, advice=dict.fromkeys(keys, self._stored_advice))
@@ -92,49 +108,58 @@ class StoredRun:
         return replace(advice, replays={path: text for path, text in advice.replays.items() if is_replay(path)})
 
     def _scenario(self) -> Scenario:
-        summary, origin = self._summary, self._summary.made_from
+        summary = self._summary
+        origin = summary.made_from
         cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
         return scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
 
     def compare(self, folder: Path) -> Iterator[str]:
-        """Lines that say how the repetition in `folder` compares with this one."""
-        new = StoredRun(folder)
-        was, now = self._provenance, new._provenance
-        if was.code_sha256 != now.code_sha256:
-            for subject, one in ((f"{self._name} was made by", was), ("This is", now)):
-                yield f"{subject} ipchain {one.ipchain}, commit {one.commit or 'unknown'}, code {one.code_sha256[:12]}."
+        """Yield lines that say how the repetition in `folder` compares with this stored run."""
+        repetition = StoredRun(folder)
+        old = self._provenance
+        new = repetition._provenance
+        if old.code_sha256 != new.code_sha256:
+            yield f"{self._name} was made by {_describe_build(old)}."
+            yield f"This is {_describe_build(new)}."
+
+        is_same_trace = old.trace_sha256 == new.trace_sha256
         if self._summary.made_from.transport != "simulated":
             yield f"Repeated {self._name}: live runs have no trace hash to compare."
-        elif was.trace_sha256 == now.trace_sha256:
-            yield f"Repeated {self._name}: same trace hash, {now.trace_sha256}."
+        elif is_same_trace:
+            yield f"Repeated {self._name}: same trace hash, {new.trace_sha256}."
         else:
-            yield f"Repeated {self._name}: the trace hash differs; was {was.trace_sha256}, is {now.trace_sha256}."
-            yield from _first_different_event(self._folder, folder)
+            yield f"Repeated {self._name}: the trace hash differs; was {old.trace_sha256}, is {new.trace_sha256}."
+            yield from _describe_first_difference(self._folder, folder)
+
         differences = self._find_differences(folder)
         yield from (f"  {difference.text()}" for difference in differences)
-        if not differences and was.trace_sha256 != now.trace_sha256:
-            compared = "step outcomes and verdicts" if isinstance(self._summary, Summary) else "verdicts of all cells"
-            yield f"  The {compared} are the same."
-        if was.trace_sha256 != now.trace_sha256 and self._has_advice and new._has_advice:
+        if not differences and not is_same_trace:
+            subject = "step outcomes and verdicts" if isinstance(self._summary, Summary) else "verdicts of all cells"
+            yield f"  The {subject} are the same."
+        if not is_same_trace and self._has_advice and repetition._has_advice:
             yield "  Where this version would ask for other trials, the advice and its metrics are the stored ones."
-        before, after = self._environment(), new._environment()
-        for name in before | after:
-            if before.get(name) != after.get(name):
-                yield f"  {name}: was {before.get(name, 'absent')}, is {after.get(name, 'absent')}"
+
+        old_versions = self._collect_versions()
+        new_versions = repetition._collect_versions()
+        for name in old_versions | new_versions:
+            if old_versions.get(name) != new_versions.get(name):
+                yield f"  {name}: was {old_versions.get(name, 'absent')}, is {new_versions.get(name, 'absent')}"
 
     def _find_differences(self, folder: Path) -> tuple[OutcomeDifference, ...]:
         """Return the outcomes in which the repetition in `folder` differs."""
-        new = StoredRun(folder)
-        differences = compare_outcomes(self._summary, new._summary)
+        repetition = StoredRun(folder)
+        differences = compare_outcomes(self._summary, repetition._summary)
         if self._has_advice:
-            differences += compare_advice(self._stored_advice, new._stored_advice if new._has_advice else None)
+            differences += compare_advice(
+                self._stored_advice, repetition._stored_advice if repetition._has_advice else None
+            )
         return differences
 
     @property
     def _has_advice(self) -> bool:
         return isinstance(self._summary, ComparisonSummary) and ADVICE in self._provenance.files_sha256
 
-    def _environment(self) -> dict[str, str]:
+    def _collect_versions(self) -> dict[str, str]:
         provenance = self._provenance
         return {
             "Python": provenance.python,
@@ -142,13 +167,18 @@ class StoredRun:
         }
 
 
-def _first_different_event(old: Path, new: Path) -> Iterator[str]:
-    if not ((old / EVENTS).is_file() and (new / EVENTS).is_file()):
+def _describe_build(provenance: Provenance) -> str:
+    commit = provenance.commit or "unknown"
+    return f"ipchain {provenance.ipchain}, commit {commit}, code {provenance.code_sha256[:12]}"
+
+
+def _describe_first_difference(old_folder: Path, new_folder: Path) -> Iterator[str]:
+    if not ((old_folder / EVENTS).is_file() and (new_folder / EVENTS).is_file()):
         return
-    with (old / EVENTS).open("rb") as before, (new / EVENTS).open("rb") as after:
-        for number, (was, now) in enumerate(zip_longest(before, after, fillvalue=b"absent"), 1):
-            if was != now:
+    with (old_folder / EVENTS).open("rb") as old_events, (new_folder / EVENTS).open("rb") as new_events:
+        for number, (old_line, new_line) in enumerate(zip_longest(old_events, new_events, fillvalue=b"absent"), 1):
+            if old_line != new_line:
                 yield f"  First difference, line {number} of {EVENTS}:"
-                yield f"    was {was.decode(errors='replace').strip()[:200]}"
-                yield f"    is  {now.decode().strip()[:200]}"
+                yield f"    was {old_line.decode(errors='replace').strip()[:200]}"
+                yield f"    is  {new_line.decode().strip()[:200]}"
                 return
