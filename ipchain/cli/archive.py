@@ -1,4 +1,4 @@
-"""`ipchain archive`: stored runs as one file that others can read, cite and repeat."""
+"""`ipchain archive`: pack stored runs into one file that others can read, cite and reproduce."""
 
 from pathlib import Path
 from typing import Annotated
@@ -23,22 +23,31 @@ def archive(
 ) -> Exit:
     """Pack runs with their scenarios, inputs, versions and a citation into one file."""
     folders = run_folders(runs or [Path("runs")])
-    name = f"{next(iter(folders)) if len(folders) == 1 else 'runs'}.ipchain.zip"
-    path = Path(name) if out is None else out / name if out.is_dir() else out
+    stem = next(iter(folders)) if len(folders) == 1 else "runs"
+    path = _choose_path(out, default_name=f"{stem}.ipchain.zip")
     if path.exists() and not path.is_file():
         raise UsageError(f"{path} is no ordinary file; name another with --out FILE")
     if path.exists() and not force:
         raise UsageError(f"{path} is there already; write --force to replace it, or --out FILE")
-    citation = citation_of(folders, title, [one.strip() for one in authors if one.strip()])
+
+    citation = citation_of(folders, title, [author.strip() for author in authors if author.strip()])
     write_archive(path, folders, citation)
-    if not quiet:
-        lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]
-        lines += [
-            f"  {one}  {run.trace_sha256 or 'live: kept, but not repeated'}" for one, run in citation.runs.items()
-        ]
-        lines += ["", *bibtex(citation).splitlines(), ""]
-        if not citation.authors:
-            lines.append("The scenarios name no author; add --author NAME.")
-        lines.append("Give this file to 'ipchain run' to repeat its runs.")
-        print("\n".join(map(escape_controls, lines)))
+    if quiet:
+        return Exit.HELD
+
+    lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]
+    for name, run in citation.runs.items():
+        lines.append(f"  {name}  {run.trace_sha256 or 'live: kept, but not repeated'}")
+    lines += ["", *bibtex(citation).splitlines(), ""]
+    if not citation.authors:
+        lines.append("The scenarios name no author; add --author NAME.")
+    lines.append("Give this file to 'ipchain run' to repeat its runs.")
+    print("\n".join(map(escape_controls, lines)))
     return Exit.HELD
+
+
+def _choose_path(out: Path | None, default_name: str) -> Path:
+    """Return the archive's path. `--out` may name the file or its folder."""
+    if out is None:
+        return Path(default_name)
+    return out / default_name if out.is_dir() else out

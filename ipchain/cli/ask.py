@@ -1,4 +1,4 @@
-"""`ipchain ask`: put a question to a stored run, or list those that it can answer."""
+"""`ipchain ask`: answer a question about a stored run, or list the questions that it can answer."""
 
 import shlex
 import sys
@@ -33,7 +33,7 @@ from ipchain.sentences.visible_text import as_json
 from ipchain.suggestions import format_short_list
 
 _RUNS: Final = Path("runs")
-_MOST_OF_A_KIND: Final = 4
+_MAX_QUESTIONS_PER_KIND: Final = 4
 _say: Final = Section("asking")
 
 
@@ -63,90 +63,126 @@ def ask(
     output: Output = PLAIN,
 ) -> Exit:
     """Put a question to a stored run, or list the questions that it can answer."""
-    chosen, word = language_of(lang) if lang else None, kind_of(kind) if kind else None
-    given = {"at_office": at_office, "as_of": as_of, "right": right, "deal": deal, "stat": stat}
-    slots = {slot: text for slot, text in given.items() if text}
-    folder = _folder(run, runs)
-    command = ("ipchain", "ask", f"./{folder}" if str(folder).startswith("-") else str(folder))
-    more = f"\nMore: {shlex.join((*command, *filter(None, [word])))}"
-    for slot in (one for one in slots if word and one not in SLOTS[word]):
-        kinds = ", ".join(kind for kind, own in SLOTS.items() if slot in own)
-        raise UsageError(f"'{word}' takes no {_flag(slot)}; leave it out, or ask one of {kinds}")
-    is_list = not value and not slots.keys() & {"deal", SLOTS[word][0] if word else ""}
-    if (is_list or not word) and (slots or but_for or why):
-        raise UsageError(f"these options need a question, such as 'owner RIGHT' or 'outcome STEP'{more}")
+    requested_language = language_of(lang) if lang else None
+    question_kind = kind_of(kind) if kind else None
+    slot_options = {"at_office": at_office, "as_of": as_of, "right": right, "deal": deal, "stat": stat}
+    slots = {slot: text for slot, text in slot_options.items() if text}
+
+    folder = _find_run_folder(run, runs)
+    folder_argument = f"./{folder}" if str(folder).startswith("-") else str(folder)
+    command = ("ipchain", "ask", folder_argument)
+    list_command = (*command, question_kind) if question_kind else command
+    hint = f"\nMore: {shlex.join(list_command)}"
+
+    for slot in slots:
+        if question_kind and slot not in SLOTS[question_kind]:
+            kinds = ", ".join(name for name, accepted_slots in SLOTS.items() if slot in accepted_slots)
+            raise UsageError(f"'{question_kind}' takes no {_format_flag(slot)}; leave it out, or ask one of {kinds}")
+    # A question needs a subject. That is the value, or an option that takes its place.
+    subject_slots = {"deal", SLOTS[question_kind][0] if question_kind else ""}
+    is_list = not value and subject_slots.isdisjoint(slots)
+    if (is_list or not question_kind) and (slots or but_for or why):
+        raise UsageError(f"these options need a question, such as 'owner RIGHT' or 'outcome STEP'{hint}")
+
     terminal = Printer(output, alone=True).terminal
     with gc_paused():
         stored = StoredFacts(folder, lambda note: output.quiet or print(note, file=sys.stderr))
-        language = chosen or or_english(stored.scenario.language)
-    told: Asked | Offers
-    if word is None or is_list:
-        told = offers_of(stored.facts(), partial(_command, command), word or "")
-        told = replace(told, rerun=stored.rerun)
-        lines: Iterable[Block] = _offer_lines(told, language, command, is_whole=bool(word or output.verbose))
+        language = requested_language or or_english(stored.scenario.language)
+
+    response: Asked | Offers
+    if question_kind is None or is_list:
+        response = offers_of(stored.facts(), partial(_format_ask_command, command), question_kind or "")
+        response = replace(response, rerun=stored.rerun)
+        list_all = bool(question_kind or output.verbose)
+        lines: Iterable[Block] = _describe_offers(response, language, command, list_all=list_all)
     else:
         try:
-            question = question_from(stored.scenario, word, value or None, slots, but_for)
+            question = question_from(stored.scenario, question_kind, value or None, slots, but_for)
         except UsageError as error:
-            raise UsageError(f"{error}{more}") from None
-        facts = stored.played() if but_for or why else stored.facts()
-        told = replace(answer_to(facts, question, searches=why), rerun=stored.rerun)
-        # The folder lacks the sizes of the stores, and has what a checker observed only in English.
-        lacks = told.value == "unknown" if question.name in PAID else word == "always" and language != ENGLISH
-        if lacks and told.value != "yes" and not (but_for or why) and stored.repeats():
+            raise UsageError(f"{error}{hint}") from None
+        needs_rerun = bool(but_for or why)
+        facts = stored.played() if needs_rerun else stored.facts()
+        response = replace(answer_to(facts, question, searches=why), rerun=stored.rerun)
+
+        # The folder lacks the sizes of the stores, and has a checker's observations only in English. A rerun has both.
+        if question.name in PAID:
+            is_incomplete = response.value == "unknown"
+        else:
+            is_incomplete = question_kind == "always" and language != ENGLISH
+        if is_incomplete and response.value != "yes" and not needs_rerun and stored.repeats():
             # A translation is no reason to answer for a run that ended differently.
             has_other_outcomes = stored.rerun is not None and bool(stored.rerun.differences)
             if question.name in PAID or not has_other_outcomes:
                 facts = stored.played()
-                told = replace(answer_to(facts, question), rerun=stored.rerun)
-        terminal.draw(Paragraph(one.in_language(language), "bad") for one in warnings_of(facts))
-        lines = question_lines(told, language, verbose=1)
+                response = replace(answer_to(facts, question), rerun=stored.rerun)
+
+        terminal.draw(Paragraph(warning.in_language(language), "bad") for warning in warnings_of(facts))
+        lines = question_lines(response, language, verbose=1)
+
     if output.json:
-        print_json(as_json(told))
+        print_json(as_json(response))
     elif not output.quiet:
-        terminal.draw(_rerun_lines(told.rerun, language))
+        terminal.draw(_describe_rerun(response.rerun, language))
         terminal.draw(lines)
     return Exit.HELD
 
 
-def _rerun_lines(rerun: Rerun | None, language: Language) -> Iterator[Paragraph]:
+def _describe_rerun(rerun: Rerun | None, language: Language) -> Iterator[Paragraph]:
     if rerun is not None:
         yield from map(Paragraph, rerun.lines(language))
         yield BLANK
 
 
-def _folder(run: Path, runs: Path) -> Path:
-    """The folder with this path, or with this name below `runs`. The name of a scenario gets those of its runs."""
+def _find_run_folder(run: Path, runs: Path) -> Path:
+    """Find the folder with this path, or with this name below `runs`. Return `run` unchanged if there is none.
+
+    The bare name of a scenario raises a UsageError that lists the folders of its runs.
+    """
     if run.exists():
         return run
-    if (named := Path(behind_latest(str(runs / run)))).is_dir():
-        return named
-    if near := [str(one) for one in sorted(runs.glob("*-*")) if one.name.startswith(f"{run.name}-")]:
-        raise UsageError(f"there is no run folder {run}; name one with its seed: {format_short_list(near)}")
+    below_runs = Path(behind_latest(str(runs / run)))
+    if below_runs.is_dir():
+        return below_runs
+
+    candidates = [str(path) for path in sorted(runs.glob("*-*")) if path.name.startswith(f"{run.name}-")]
+    if candidates:
+        raise UsageError(f"there is no run folder {run}; name one with its seed: {format_short_list(candidates)}")
     return run
 
 
-def _flag(slot: str) -> str:
+def _format_flag(slot: str) -> str:
     return f"--{slot.replace('_', '-')}"
 
 
-def _command(start: Sequence[str], kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]) -> str:
-    flags = (*((_flag(slot), text) for slot, text in slots.items()), *(("--but-for", text) for text in but_for))
-    return shlex.join((*start, kind, *filter(None, [value]), *(word for pair in flags for word in pair)))
+def _format_ask_command(
+    prefix: Sequence[str], kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]
+) -> str:
+    arguments = [*prefix, kind]
+    if value:
+        arguments.append(value)
+    for slot, text in slots.items():
+        arguments += [_format_flag(slot), text]
+    for change in but_for:
+        arguments += ["--but-for", change]
+    return shlex.join(arguments)
 
 
-def _offer_lines(offers: Offers, language: Language, start: Sequence[str], *, is_whole: bool) -> Iterator[Paragraph]:
-    """Each question above its command. Unless the list `is_whole`, it has the first few of each kind."""
-    seen = Counter[str]()
-    for one in offers:
-        seen[one.kind] += 1
-        if is_whole or seen[one.kind] <= _MOST_OF_A_KIND:
-            yield Paragraph(one.question.in_language(language))
-            yield Paragraph(f"  {one.how}", "faint")
-    for kind, count in () if is_whole else seen.items():
-        if count > _MOST_OF_A_KIND:
-            yield Paragraph(_say("more", count=count - _MOST_OF_A_KIND, kind=kind).text(language))
-            yield Paragraph(f"  {shlex.join((*start, kind))}", "faint")
-    if not seen:
+def _describe_offers(
+    offers: Offers, language: Language, prefix: Sequence[str], *, list_all: bool
+) -> Iterator[Paragraph]:
+    """Yield each possible question and the command that asks it. Without `list_all`, only a few of each kind."""
+    counts = Counter[str]()
+    for offer in offers:
+        counts[offer.kind] += 1
+        if list_all or counts[offer.kind] <= _MAX_QUESTIONS_PER_KIND:
+            yield Paragraph(offer.question.in_language(language))
+            yield Paragraph(f"  {offer.how}", "faint")
+
+    for kind, count in counts.items():
+        if not list_all and count > _MAX_QUESTIONS_PER_KIND:
+            yield Paragraph(_say("more", count=count - _MAX_QUESTIONS_PER_KIND, kind=kind).text(language))
+            yield Paragraph(f"  {shlex.join((*prefix, kind))}", "faint")
+
+    if not counts:
         yield Paragraph(_say("none").text(language))
-        yield Paragraph(f"  {shlex.join(start)}", "faint")
+        yield Paragraph(f"  {shlex.join(prefix)}", "faint")

@@ -15,7 +15,7 @@ from ipchain.report.verification import say
 from ipchain.sentences.catalogue import ENGLISH, language_of
 from ipchain.sentences.visible_text import as_json, escape_controls
 
-_HERE: Final = Path()
+_CURRENT_FOLDER: Final = Path()
 
 
 def certify(
@@ -25,25 +25,30 @@ def certify(
     right: Annotated[str, flag("--right", help="Certify its newest entry; else what the 'certify' steps issued.")] = "",
     office: Annotated[str, flag("--office", help="The issuer in a run; else the office of origin.")] = "",
     goods: Annotated[str, flag("--goods", help="Certify this batch of goods under the right.")] = "",
-    out: Annotated[Path, flag("--out", "-o", help="The folder for the files.")] = _HERE,
+    out: Annotated[Path, flag("--out", "-o", help="The folder for the files.")] = _CURRENT_FOLDER,
     force: Force = False,
     lang: Lang = ENGLISH,
     json: Json = False,
 ) -> Exit:
     """Write certificates with Ed25519 signatures. A run is played again for that."""
     language = language_of(lang)
-    written = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
+    certificates = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
+
     if json:
-        rows = [
-            {"path": str(one.path), "keys_path": str(one.keys_path)} | one.verification.as_json(language)
-            for one in written
-        ]
+        rows = []
+        for certificate in certificates:
+            paths = {"path": str(certificate.path), "keys_path": str(certificate.keys_path)}
+            rows.append(paths | certificate.verification.as_json(language))
         print_json(as_json(rows))
-    for one in () if json else written:
-        command = shlex.join(["ipchain", "verify", str(one.path), "--keys", str(one.keys_path)])
-        print(say("wrote", path=escape_controls(str(one.path))).text(language))
-        print(f"  {one.verification.headline.text(language)}")
-        if one.verification.is_proof:
-            print(f"  {say('own-keys', path=escape_controls(str(one.keys_path))).text(language)}")
-        print(f"  {escape_controls(command)}")
-    return strongest(EXITS[one.verification.verdict] for one in written)
+    else:
+        for certificate in certificates:
+            path = str(certificate.path)
+            keys_path = str(certificate.keys_path)
+            print(say("wrote", path=escape_controls(path)).text(language))
+            print(f"  {certificate.verification.headline.text(language)}")
+            if certificate.verification.is_proof:
+                print(f"  {say('own-keys', path=escape_controls(keys_path)).text(language)}")
+            verify_command = shlex.join(["ipchain", "verify", path, "--keys", keys_path])
+            print(f"  {escape_controls(verify_command)}")
+
+    return strongest(EXITS[certificate.verification.verdict] for certificate in certificates)

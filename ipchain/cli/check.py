@@ -45,74 +45,100 @@ def check(
     output: Output = PLAIN,
 ) -> Exit:
     """Report errors and advice for scenarios without running them."""
-    wanted = tuple(found(files, (SUFFIX, NEEDS_SUFFIX)))
-    if not wanted:
+    names = tuple(found(files, (SUFFIX, NEEDS_SUFFIX)))
+    if not names:
         raise NothingToRun(f"no scenario below {' '.join(files)}")
+
     problems: list[Problem] = []
-    sound: list[tuple[str, Scenario | Needs]] = []
-    for where in wanted:
-        scenario, told = _examined(where, allow_large=allow_large)
-        if fix and _fix(where, told):
+    valid_files: list[tuple[str, Scenario | Needs]] = []
+    for name in names:
+        content, file_problems = _examine_file(name, allow_large=allow_large)
+        if fix and _fix_file(name, file_problems):
             if not output.quiet:
-                _print_fixes(where, told)
-            scenario, told = _examined(where, allow_large=allow_large)
-        problems += told
-        if scenario is not None:
-            sound.append((where, scenario))
-    print_problems(
-        in_order(problems), form or ("json" if output.json else "github" if is_github(os.environ) else "text")
-    )
+                _print_fixes(name, file_problems)
+            content, file_problems = _examine_file(name, allow_large=allow_large)
+        problems += file_problems
+        if content is not None:
+            valid_files.append((name, content))
+
+    print_problems(in_order(problems), form or _choose_format(output))
     if form is None and not output.json and not output.quiet:
-        for where, scenario in sound:
-            if isinstance(scenario, Needs):
-                needs = "; ".join(NEEDS[name].said(value) for name, value in scenario.wanted.items()) or "no need"
-                print(escape_controls(f"{where}: no errors; {format_count(len(scenario.members), 'office')}; {needs}."))
-                continue
-            print(escape_controls(f"{where}: no errors; {promises(scenario)}"))
-            if scenario.compare is not None:
-                for sentence in describe_comparison(scenario.compare):
-                    print(escape_controls(f"  {sentence}"))
-            omissions = (as_sentence(one).en for one in left_out(scenario))
-            for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
-                print(escape_controls(f"  {sentence}"))
-    wrong = has_errors(problems) or (strict and any(problem.code not in {IGNORED, SPELLING} for problem in problems))
-    return Exit.USAGE if wrong else Exit.HELD
+        for name, content in valid_files:
+            if isinstance(content, Needs):
+                _print_needs_summary(name, content)
+            else:
+                _print_scenario_summary(name, content)
+
+    if has_errors(problems):
+        return Exit.USAGE
+    if strict and any(problem.code not in {IGNORED, SPELLING} for problem in problems):
+        return Exit.USAGE
+    return Exit.HELD
 
 
-def _examined(where: str, *, allow_large: bool) -> tuple[Scenario | Needs | None, tuple[Problem, ...]]:
-    file = find(where)
+def _choose_format(output: Output) -> Format:
+    if output.json:
+        return "json"
+    return "github" if is_github(os.environ) else "text"
+
+
+def _print_needs_summary(name: str, needs: Needs) -> None:
+    requirements = "; ".join(NEEDS[need].said(value) for need, value in needs.wanted.items()) or "no need"
+    print(escape_controls(f"{name}: no errors; {format_count(len(needs.members), 'office')}; {requirements}."))
+
+
+def _print_scenario_summary(name: str, scenario: Scenario) -> None:
+    print(escape_controls(f"{name}: no errors; {promises(scenario)}"))
+    if scenario.compare is not None:
+        for sentence in describe_comparison(scenario.compare):
+            print(escape_controls(f"  {sentence}"))
+
+    omissions = (as_sentence(omission).en for omission in left_out(scenario))
+    for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
+        print(escape_controls(f"  {sentence}"))
+
+
+def _examine_file(name: str, *, allow_large: bool) -> tuple[Scenario | Needs | None, tuple[Problem, ...]]:
+    """Load a scenario or needs file. Return its content, or None if it is invalid, and its problems."""
+    file = find(name)
     return examine_needs(file) if is_needs(file) else examine(file, allow_large=allow_large)
 
 
-def _fix(where: str, problems: Sequence[Problem]) -> bool:
-    """Rewrite one file, and keep its permissions. True if it changed. A shipped scenario has no path, and stays."""
-    file = find(where)
+def _fix_file(name: str, problems: Sequence[Problem]) -> bool:
+    """Rewrite a file with its problems fixed, keeping its permissions. Return whether it changed.
+
+    A shipped scenario has no path, and is never changed.
+    """
+    file = find(name)
     path = Path(file.path).resolve()
     fixed = rewritten(file.raw, file.path, problems)
     if fixed == file.raw or not path.is_file():
         return False
-    mode, instead = path.stat().st_mode, "a copy that you may write"
-    writable(path, instead)
-    write_whole(path, fixed, instead)
+
+    mode = path.stat().st_mode
+    alternative = "a copy that you may write"
+    writable(path, alternative)
+    write_whole(path, fixed, alternative)
     path.chmod(mode)
     return True
 
 
-def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
-    name = find(where).path
+def _print_fixes(name: str, problems: Sequence[Problem]) -> None:
+    path = find(name).path
     for problem in problems:
-        if problem.file == name and ((problem.code == SPELLING and problem.edits) or problem.code == "E109"):
+        is_fixable = (problem.code == SPELLING and bool(problem.edits)) or problem.code == "E109"
+        if problem.file == path and is_fixable:
             print(escape_controls(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
 
 
 def promises(scenario: Scenario) -> str:
-    """What the model of a scenario withstands; of a comparison, every model in its cells."""
+    """Describe the faults that the scenario's consensus model tolerates; for a comparison, each model in it."""
     return " ".join(dict.fromkeys(promise_of_models(cell) for cell in cells_of(scenario, allow_large=True)))
 
 
 def cost(scenario: Scenario) -> str:
-    """What it takes to run a scenario; of a comparison, all its runs."""
+    """Describe the estimated resources that a run needs; for a comparison, those of all its runs."""
     if scenario.compare is None:
         return f"A run needs roughly {estimate(scenario)}."
-    cells = [estimate(cell) for cell in cells_of(scenario, allow_large=True)]
-    return f"On one processor its runs need roughly {in_turn(cells * len(scenario.compare.seeds))}."
+    cell_estimates = [estimate(cell) for cell in cells_of(scenario, allow_large=True)]
+    return f"On one processor its runs need roughly {in_turn(cell_estimates * len(scenario.compare.seeds))}."

@@ -34,7 +34,7 @@ from ipchain.sentences.visible_text import as_json
 from ipchain.suggestions import did_you_mean
 
 SEVERAL: Final = "name folders of runs, or the folder of one comparison"
-_MOST_SHOWN: Final = 8
+_MAX_CHANGES_LISTED: Final = 8
 _say: Final = Section("what-changed")
 
 
@@ -56,61 +56,74 @@ def compare(
     if not runs:
         raise UsageError(f"say what to compare: {SEVERAL}\nMore: ipchain compare --help")
     if len(runs) == 1 and is_comparison(runs[0]):
-        return _again(runs[0], baseline, metrics, out, output)
+        return _reanalyse_comparison(runs[0], baseline, metrics, out, output)
     if any(is_comparison(run) for run in runs):
         raise UsageError(f"a comparison stands by itself; {SEVERAL}")
     if out is not None:
         raise UsageError("--out is for comparisons; for single runs use --json")
+
     summaries = [read_summary(run) for run in runs]
-    side = put_side_by_side(summaries, baseline, lambda known: _figures(metrics, known))
+    table = put_side_by_side(summaries, baseline, lambda available: _parse_metrics(metrics, available))
     terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
     if len(runs) == 2 and (output.json or not output.quiet):
-        is_turned = side.baseline != side.cells[0].name
-        changes, lines = _what_changed(runs[::-1] if is_turned else runs, language, output)
-        side = replace(side, what_changed=changes)
+        is_baseline_first = table.baseline == table.cells[0].name
+        changes, lines = _find_changes(runs if is_baseline_first else runs[::-1], language, output)
+        table = replace(table, what_changed=changes)
         terminal.draw(() if output.quiet else (*map(Paragraph, lines), BLANK))
+
     if not output.quiet:
-        terminal.draw(side_lines(side))
-        terminal.draw(figure_lines(side.figures, side.baseline, side.confidence))
+        terminal.draw(side_lines(table))
+        terminal.draw(figure_lines(table.figures, table.baseline, table.confidence))
     if output.json:
-        print_json(as_json(side))
+        print_json(as_json(table))
     return Exit.HELD
 
 
-def _what_changed(
+def _find_changes(
     folders: Sequence[Path], language: Language | None, output: Output
 ) -> tuple[WhatChanged | None, list[str]]:
-    """The changes and their lines. The figures need only the summaries, so a run without events is no error."""
+    """Return what changed from the first run to the second, and the lines that describe it.
+
+    For a run that is damaged or has no events, return None and the reason. That is no error, because comparing the
+    metrics needs only the summaries.
+    """
     facts = []
     for folder in folders:
         try:
             with gc_paused():
-                run = stored_facts(read_run(folder))
+                run_facts = stored_facts(read_run(folder))
         except DamagedRun as error:
             return None, [_say("damaged", why=str(error)).text(language or ENGLISH)]
-        if run is None:
+        if run_facts is None:
             return None, [_say("no-events", run=str(folder)).text(language or ENGLISH)]
-        facts.append(run)
-    changes, language = what_changed(*facts), language or or_english(facts[1].scenario.language)
-    head = _say("head", before=str(folders[0]), now=str(folders[1])).text(language)
-    return changes, [head, *(f"  {line}" for line in changes.lines(language, None if output.verbose else _MOST_SHOWN))]
+        facts.append(run_facts)
+
+    changes = what_changed(*facts)
+    language = language or or_english(facts[1].scenario.language)
+    heading = _say("head", before=str(folders[0]), now=str(folders[1])).text(language)
+    max_changes = None if output.verbose else _MAX_CHANGES_LISTED
+    return changes, [heading, *(f"  {line}" for line in changes.lines(language, max_changes))]
 
 
-def _again(folder: Path, baseline: str, metrics: str, out: Path | None, output: Output) -> Exit:
+def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: Output) -> Exit:
     comparison = read_comparison(folder)
     if baseline and baseline not in comparison.cells:
         hint = did_you_mean(baseline, comparison.cells) or f"cells: {', '.join(comparison.cells)}"
         raise UsageError(f"--baseline {baseline}: there is no such cell; {hint}")
-    figures = _figures(metrics, figures_of(comparison.runs)) or None
-    summary = comparison_summary(comparison, figures=figures, baseline=baseline or None)
+    selected_metrics = _parse_metrics(metrics, figures_of(comparison.runs)) or None
+    summary = comparison_summary(comparison, figures=selected_metrics, baseline=baseline or None)
+
     terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
         terminal.draw(answer_lines(summary))
         terminal.draw(comparison_lines(summary, made=0, took_us=0, verbose=output.verbose, tables=True))
     if out is not None:
-        words = ["--baseline", baseline] if baseline else []
-        words += ["--metrics", metrics] if metrics else []
-        write_analysis(comparison, summary, out, shlex.join(["ipchain", "compare", str(folder), *words]))
+        command = ["ipchain", "compare", str(folder)]
+        if baseline:
+            command += ["--baseline", baseline]
+        if metrics:
+            command += ["--metrics", metrics]
+        write_analysis(comparison, summary, out, shlex.join(command))
         terminal.draw([Paragraph(f"  written to {out}")])
     terminal.draw(broken_line(summary))
     if output.json:
@@ -118,24 +131,29 @@ def _again(folder: Path, baseline: str, metrics: str, out: Path | None, output: 
     return code_of(summary)
 
 
-def _figures(metrics: str, known: Sequence[str]) -> tuple[Compared, ...]:
-    """The figures that `--metrics` names, of those that the runs have; empty when it names none."""
-    found: dict[Compared, None] = {}
+def _parse_metrics(metrics: str, available: Sequence[str]) -> tuple[Compared, ...]:
+    """Parse `--metrics`, given the names of the metrics that the runs have. Empty if it names none."""
+    selected: dict[Compared, None] = {}
     for text in filter(None, (part.strip() for part in metrics.split(","))):
-        figure = figure_named(text, known)
-        if isinstance(figure, InvalidValue):
-            raise UsageError(f"--metrics {text}: {figure.message}; {figure.note or _there_is(text, known)}")
-        if figure.name not in known:
-            hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known) or _there_is(text, known)
-            raise UsageError(f"--metrics {text}: no run here has {figure.name}; {hint}")
-        found[figure] = None
-    return tuple(found)
+        metric = figure_named(text, available)
+        if isinstance(metric, InvalidValue):
+            raise UsageError(f"--metrics {text}: {metric.message}; {metric.note or _suggest_metrics(text, available)}")
+        if metric.name not in available:
+            hint = (
+                describe_how_to_measure(metric)
+                or did_you_mean(metric.name, available)
+                or _suggest_metrics(text, available)
+            )
+            raise UsageError(f"--metrics {text}: no run here has {metric.name}; {hint}")
+        selected[metric] = None
+    return tuple(selected)
 
 
-def _there_is(text: str, known: Sequence[str]) -> str:
-    """Suggestions: the statistics of the named metric, or all metrics of these runs."""
+def _suggest_metrics(text: str, available: Sequence[str]) -> str:
+    """List the available statistics of the named metric, or else all metrics of these runs."""
     metric = text.partition(".")[0]
-    figures = [name for name in known if name.partition(".")[0] == metric]
-    if figures:
-        return f"there is {', '.join(figures)}"
-    return f"these runs have {', '.join(dict.fromkeys(name.partition('.')[0] for name in known))}"
+    statistics = [name for name in available if name.partition(".")[0] == metric]
+    if statistics:
+        return f"there is {', '.join(statistics)}"
+    metric_names = dict.fromkeys(name.partition(".")[0] for name in available)
+    return f"these runs have {', '.join(metric_names)}"

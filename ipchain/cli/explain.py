@@ -1,4 +1,4 @@
-"""`ipchain explain`: a scenario, a word of the format, an office or an error code in plain language."""
+"""`ipchain explain`: describe a scenario, a keyword of scenario files, an office or an error code in plain language."""
 
 import sys
 from io import TextIOWrapper
@@ -12,8 +12,8 @@ from ipchain.cli.options import AllowLarge, flag
 from ipchain.names import OfficeId
 from ipchain.scenario.data.law_editions import cited_values
 from ipchain.scenario.data.offices import is_real, names_of, real_codes
-from ipchain.scenario.describing import explain as plainly
-from ipchain.scenario.describing.writer import dump_resolved_yaml as written_out
+from ipchain.scenario.describing import explain as explanations
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.random_faults import with_chaos
@@ -29,41 +29,49 @@ def explain(
     allow_large: AllowLarge = False,
 ) -> Exit:
     """Explain a scenario, a keyword or an error code in plain language."""
-    what = _beside(what)
-    if not _is_scenario(what):
-        return _say(_office(what) or plainly.explain(what))
-    scenario = with_chaos(load(what, allow_large=allow_large))
+    topic = _resolve_local_scenario(what)
+    if not _is_scenario(topic):
+        return _print_text(_describe_office(topic) or explanations.explain(topic))
+
+    scenario = with_chaos(load(topic, allow_large=allow_large))
     if resolved:
         if isinstance(sys.stdout, TextIOWrapper) and not sys.stdout.isatty():
             sys.stdout.reconfigure(encoding="utf-8")  # it becomes a scenario file, whatever the locale
-        return _say(written_out(scenario))
-    return _say("\n".join(plainly.timeline(scenario)) if timeline else plainly.explain_scenario(scenario))
+        return _print_text(dump_resolved_yaml(scenario))
+    if timeline:
+        return _print_text("\n".join(explanations.timeline(scenario)))
+    return _print_text(explanations.explain_scenario(scenario))
 
 
-def _beside(what: str) -> str:
-    """The scenario file of that name in this folder, if there is one; else what was asked, unchanged."""
-    file = f"{what}{SUFFIX}"
-    return file if "\0" not in what and "/" not in what and Path(file).is_file() else what
+def _resolve_local_scenario(topic: str) -> str:
+    """Return the scenario file of this name in the working directory, or the topic unchanged if there is none."""
+    if "\0" in topic or "/" in topic:
+        return topic
+    file = f"{topic}{SUFFIX}"
+    return file if Path(file).is_file() else topic
 
 
-def _is_scenario(what: str) -> bool:
-    """True for a path and for the name of a shipped scenario; words and codes are neither."""
-    if what.endswith((SUFFIX, ".yaml", ".yml")) or "/" in what or "\\" in what:
+def _is_scenario(topic: str) -> bool:
+    """Return whether the topic is a path or the name of a shipped scenario, rather than a keyword or code."""
+    if topic.endswith((SUFFIX, ".yaml", ".yml")) or "/" in topic or "\\" in topic:
         return True
-    shipped = {name.rpartition("/")[2] for name, _ in shipped_scenarios(with_large=True)}
-    return what in shipped or ("\0" not in what and Path(what).is_file())
+    shipped_names = {name.rpartition("/")[2] for name, _ in shipped_scenarios(with_large=True)}
+    return topic in shipped_names or ("\0" not in topic and Path(topic).is_file())
 
 
-def _office(what: str) -> str:
-    """An office and its law, by its code or its name; empty for anything else. No word of the format is an office's."""
-    code = what if is_real(what) else names_of().get(what.casefold(), "")
+def _describe_office(topic: str) -> str:
+    """Describe the office with this code or name, and its law. Empty if the topic names no office.
+
+    No keyword of scenario files is also the name of an office, so this hides none.
+    """
+    code = topic if is_real(topic) else names_of().get(topic.casefold(), "")
     if not code:
         return ""
-    named = f"{real_codes()[OfficeId(code)]}. Scenario files write its WIPO ST.3 code, {code}."
-    return "\n  ".join((f"{code}  (office)", named, *cited_values(OfficeId(code))))
+    introduction = f"{real_codes()[OfficeId(code)]}. Scenario files write its WIPO ST.3 code, {code}."
+    return "\n  ".join((f"{code}  (office)", introduction, *cited_values(OfficeId(code))))
 
 
-def _say(text: str) -> Exit:
+def _print_text(text: str) -> Exit:
     for line in text.splitlines():
         print(escape_controls(line))
     return Exit.HELD

@@ -1,4 +1,4 @@
-"""`ipchain export`: the data of a run or of a comparison for other programs."""
+"""`ipchain export`: write the data of a run or a comparison in formats that other programs read."""
 
 from pathlib import Path
 from typing import Annotated
@@ -31,8 +31,8 @@ def export(
     """Write the tables of a run or of a comparison as CSV, JSON lines or Parquet, or a run's registers as ST.96."""
     if not is_comparison(run):
         with gc_paused():
-            saved = read_run(run, reads_holdings=to != "st96")
-            files = run_files(saved.summary, stored_facts(saved), to)
+            saved_run = read_run(run, reads_holdings=to != "st96")
+            files = run_files(saved_run.summary, stored_facts(saved_run), to)
     elif to == "st96":
         raise UsageError(f"{run} is a comparison, which has no registers; name the folder of one run")
     else:
@@ -41,9 +41,12 @@ def export(
     return Exit.HELD
 
 
-def write(files: Export, folder: Path, output: Output, *, force: bool) -> None:
-    """Write the files, and say what they hold and lack."""
-    paths = files.write(folder, force=force)
-    lines = (f"{path}  {file.holds}" for path, file in zip(paths, files.files, strict=True))
-    for line in () if output.quiet else (*lines, *files.notes):
+def write(export_files: Export, folder: Path, output: Output, *, force: bool) -> None:
+    """Write the files, then print what each contains and any notes on what is missing."""
+    paths = export_files.write(folder, force=force)
+    if output.quiet:
+        return
+
+    lines = [f"{path}  {file.holds}" for path, file in zip(paths, export_files.files, strict=True)]
+    for line in (*lines, *export_files.notes):
         print(escape_controls(line))

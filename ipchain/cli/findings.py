@@ -1,4 +1,4 @@
-"""`ipchain findings`: print what the shipped scenarios show, check it by playing, or write the briefing."""
+"""`ipchain findings`: print the findings of the shipped scenarios, verify them by rerunning, or write the briefing."""
 
 import sys
 from collections.abc import Iterator, Sequence
@@ -44,7 +44,8 @@ def findings(
     output: Output = PLAIN,
 ) -> Exit:
     """Print what the shipped scenarios show, check it by playing, or write the briefing."""
-    language, chosen = language_of(lang), _chosen(which)
+    language = language_of(lang)
+    selected = _select_findings(which)
     if briefing_file is not None and which:
         raise UsageError("the briefing has all findings; leave out the numbers")
     if briefing_file is not None and briefing_file.suffix.lower() not in {".html", ".htm"}:
@@ -52,14 +53,17 @@ def findings(
         raise UsageError(f"the briefing is an HTML file; name it {name}.html, and print it from a browser for a PDF")
     if open_it and briefing_file is None:
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
-    terminal, told = Printer(output, alone=True).terminal, shown(language)
+
+    terminal = Printer(output, alone=True).terminal
+    localized = shown(language)
     if checks:
-        checked = check(list(chosen.values()), lambda runs: _announce(runs, output))
+        results = check(list(selected.values()), lambda run_count: _announce_runs(run_count, output))
         if output.json:
-            print_json(msgspec.json.encode(checked))
-        terminal.draw(_check_lines(checked, chosen, quiet=output.quiet))
-        if not all(one.holds for one in checked):
+            print_json(msgspec.json.encode(results))
+        terminal.draw(_describe_checks(results, selected, quiet=output.quiet))
+        if not all(result.holds for result in results):
             return Exit.NOT_HELD
+
     if briefing_file is not None:
         with on_this_computer(briefing_file, "another file with --briefing"):
             briefing_file.write_bytes(briefing(language))
@@ -67,83 +71,97 @@ def findings(
         if open_it:
             show(briefing_file)
     elif output.json and not checks:
-        listed = (one for stream in told.streams for one in stream.findings if one.number in chosen)
-        print_json(msgspec.json.encode([_as_data(one, chosen[one.number]) for one in listed]))
+        texts = (text for stream in localized.streams for text in stream.findings if text.number in selected)
+        print_json(msgspec.json.encode([_build_json_object(text, selected[text.number]) for text in texts]))
     elif not (checks or output.quiet):
-        terminal.draw(_lines(told, chosen, language, is_whole=not which, has_values=bool(which or output.verbose)))
+        with_values = bool(which or output.verbose)
+        terminal.draw(
+            _describe_findings(localized, selected, language, is_full_list=not which, with_values=with_values)
+        )
     return Exit.HELD
 
 
-def _chosen(which: Sequence[str]) -> dict[int, Finding]:
-    """By their numbers."""
-    every = dict(enumerate(shipped_findings().findings, 1))
-    numbers = {name: number for number, one in every.items() for name in (str(number), one.id)}
-    for name in which:
-        if name not in numbers:
-            ids = ", ".join(one.id for one in every.values())
-            raise UsageError(f"there is no finding '{truncate(name)}'; name 1 to {len(every)}, or one of {ids}")
-    return {number: every[number] for number in sorted(map(numbers.__getitem__, which))} or every
+def _select_findings(names: Sequence[str]) -> dict[int, Finding]:
+    """Return the findings with these numbers or ids, keyed by number. Without names, return all."""
+    all_findings = dict(enumerate(shipped_findings().findings, 1))
+    if not names:
+        return all_findings
+
+    numbers_by_name = {name: number for number, finding in all_findings.items() for name in (str(number), finding.id)}
+    for name in names:
+        if name not in numbers_by_name:
+            ids = ", ".join(finding.id for finding in all_findings.values())
+            raise UsageError(f"there is no finding '{truncate(name)}'; name 1 to {len(all_findings)}, or one of {ids}")
+
+    numbers = sorted(numbers_by_name[name] for name in names)
+    return {number: all_findings[number] for number in numbers}
 
 
-def _announce(runs: int, output: Output) -> None:
+def _announce_runs(run_count: int, output: Output) -> None:
     if not output.quiet:
-        print(_say("findings-playing", count=runs), file=sys.stderr, flush=True)
+        print(_say("findings-playing", count=run_count), file=sys.stderr, flush=True)
 
 
-def _check_lines(checked: Sequence[Checked], chosen: dict[int, Finding], *, quiet: bool) -> Iterator[Paragraph]:
-    numbers = {one.id: number for number, one in chosen.items()}
-    wrong = [one for one in checked if not one.holds]
-    for one in wrong:
-        number = numbers[one.finding]
-        said = _say("findings-contradiction", number=number, name=one.name, stated=one.stated, found=one.found)
-        yield Paragraph(said)
-        if one.command:
-            yield Paragraph(f"  {one.command}", "faint")
-    if wrong:
-        yield Paragraph(_say("findings-contradicted", wrong=len(wrong), count=len(checked)), "bad")
+def _describe_checks(results: Sequence[Checked], selected: dict[int, Finding], *, quiet: bool) -> Iterator[Paragraph]:
+    numbers_by_id = {finding.id: number for number, finding in selected.items()}
+    failures = [result for result in results if not result.holds]
+    for failure in failures:
+        number = numbers_by_id[failure.finding]
+        yield Paragraph(
+            _say("findings-contradiction", number=number, name=failure.name, stated=failure.stated, found=failure.found)
+        )
+        if failure.command:
+            yield Paragraph(f"  {failure.command}", "faint")
+
+    if failures:
+        yield Paragraph(_say("findings-contradicted", wrong=len(failures), count=len(results)), "bad")
     elif not quiet:
-        yield Paragraph(_say("findings-borne-out", count=len(checked)), "good")
+        yield Paragraph(_say("findings-borne-out", count=len(results)), "good")
 
 
-def _lines(
-    told: Shown, chosen: dict[int, Finding], language: Language, *, is_whole: bool, has_values: bool
+def _describe_findings(
+    localized: Shown, selected: dict[int, Finding], language: Language, *, is_full_list: bool, with_values: bool
 ) -> Iterator[Paragraph]:
     say = Localizer(language).say
 
-    def labelled(key: str, text: str) -> Paragraph:
+    def add_label(key: str, text: str) -> Paragraph:
         return Paragraph(f"    {say(f'finding.{key}')}{say('language.space')}{text}")
 
-    for stream in told.streams:
-        if is_whole:
+    for stream in localized.streams:
+        if is_full_list:
             yield Paragraph(stream.name, "faint")
-        for one in (one for one in stream.findings if one.number in chosen):
-            yield Paragraph(f"{one.number:2}. {one.claim}", "strong")
-            yield Paragraph(f"    {one.evidence}")
-            yield labelled("limit", one.limit)
-            yield labelled("decide", one.decide)
-            yield from (
-                _value_lines(chosen[one.number]) if has_values else [labelled("scenarios", ", ".join(one.scenarios))]
-            )
+        for finding in stream.findings:
+            if finding.number not in selected:
+                continue
+            yield Paragraph(f"{finding.number:2}. {finding.claim}", "strong")
+            yield Paragraph(f"    {finding.evidence}")
+            yield add_label("limit", finding.limit)
+            yield add_label("decide", finding.decide)
+            if with_values:
+                yield from _describe_values(selected[finding.number])
+            else:
+                yield add_label("scenarios", ", ".join(finding.scenarios))
             yield BLANK
-    if is_whole:
-        yield Paragraph(told.not_shown_title, "strong")
-        yield from (Paragraph(f"    {one}") for one in told.not_shown)
+
+    if is_full_list:
+        yield Paragraph(localized.not_shown_title, "strong")
+        yield from (Paragraph(f"    {line}") for line in localized.not_shown)
         yield from (BLANK, Paragraph(_say("findings-more"), "faint"))
     yield Paragraph(say("finding.simulated"), "faint")
 
 
-def _value_lines(finding: Finding) -> Iterator[Paragraph]:
-    """Each command, and below it the values that its runs give, as the file writes them."""
+def _describe_values(finding: Finding) -> Iterator[Paragraph]:
+    """Yield each command, and below it the values that its runs produce, in the notation of the findings file."""
     for runs in finding.runs:
         yield Paragraph(f"    $ {command_of(runs)}")
         for name, value in runs.values.items():
-            written = msgspec.to_builtins(value).items()
-            how = {key: "true" if part is True else part for key, part in written if key != "is"}
-            yield Paragraph(f"        {name} = {value.stated}   {one_line(how)}", "faint")
+            fields = msgspec.to_builtins(value).items()
+            definition = {key: "true" if setting is True else setting for key, setting in fields if key != "is"}
+            yield Paragraph(f"        {name} = {value.stated}   {one_line(definition)}", "faint")
     for name, ratio in finding.ratios.items():
         yield Paragraph(f"    {name} = {ratio.stated}   {ratio.of} / {ratio.to}", "faint")
 
 
-def _as_data(one: FindingShown, finding: Finding) -> dict[str, object]:
+def _build_json_object(text: FindingShown, finding: Finding) -> dict[str, object]:
     commands = [command_of(runs) for runs in finding.runs]
-    return {**msgspec.structs.asdict(one), "stream": finding.stream, "values": finding.stated, "commands": commands}
+    return {**msgspec.structs.asdict(text), "stream": finding.stream, "values": finding.stated, "commands": commands}

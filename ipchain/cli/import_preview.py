@@ -1,4 +1,4 @@
-"""`ipchain import`: show what a scenario would take from the files of a register. Nothing is run."""
+"""`ipchain import`: preview which rights a scenario would import from the files of a register. Nothing is run."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
@@ -49,8 +49,10 @@ from ipchain.scenario.yaml.writing import format_inline_list, quoted
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
 
-_MOST_REFUSED: Final = 20
-_EXAMPLES: Final = 3
+_MAX_REFUSALS_LISTED: Final = 20
+_MAX_FILES_LISTED: Final = 10
+_EXAMPLE_COUNT: Final = 3
+_KIND_NAMES: Final = tuple(kind.value for kind in Kind)
 
 
 def preview(
@@ -80,51 +82,56 @@ def preview(
     """Show which rights a scenario would take from the files of a register, and which not."""
     if not files:
         raise UsageError("name the files of a register: ipchain import marks.csv")
-    own = Hints(
-        columns=tuple(
-            (_one_of("field", field, FIELDS), name) for field, name in _pairs("--column", column, first=True)
-        ),
+
+    # The options are validated in this order, and the first invalid one is reported.
+    option_hints = Hints(
+        columns=_parse_columns(column),
         ignore=ignore,
-        statuses=tuple(
-            (word, _one_of("state", state, (*STATES, NO_STATE))) for word, state in _pairs("--statuses", meaning)
-        ),
+        statuses=_parse_meanings("--statuses", meaning, "state", (*STATES, NO_STATE)),
         dates=dates or "",
-        encoding=encoding and _one_of("encoding", encoding.lower(), ENCODINGS),
+        encoding=encoding and _require_one_of("encoding", encoding.lower(), ENCODINGS),
         owner=owner.strip(),
-        status=status and _one_of("state", status, STATES),
-        kind=kind and _one_of("kind", kind, [one.value for one in Kind]),
-        kinds=tuple((word, _one_of("kind", one, [k.value for k in Kind])) for word, one in _pairs("--kinds", kinds)),
+        status=status and _require_one_of("state", status, STATES),
+        kind=kind and _require_one_of("kind", kind, _KIND_NAMES),
+        kinds=_parse_meanings("--kinds", kinds, "kind", _KIND_NAMES),
         records=records,
         owner_separator=separator.strip(),
         owner_address=None if address is None else address == "yes",
-        owners=tuple((text, tuple(map(str.strip, names.split(";")))) for text, names in _pairs("--owners", owners)),
+        owners=_parse_owners(owners),
         unclear_owners=unclear or "",
     )
-    hints = with_mapping(own, mapping, lambda name: next(_read([name]))[1]) if mapping else own
+    hints = with_mapping(option_hints, mapping, _read_mapping_file) if mapping else option_hints
     today = calendar_date(calendar) if calendar else date.today()  # noqa: DTZ011 - the user's own day
     if isinstance(today, InvalidValue):
         raise UsageError(f"--calendar: {today.message}; {today.note}")
-    code, law = _law(office)
+    code, law = _find_office_law(office)
+
     if write_mapping:
-        _write(Path(write_mapping), mapping_lines(open_points(tuple(_read(files)), hints, law, today, code), hints))
+        guess = open_points(tuple(_read_files(files)), hints, law, today, code)
+        _write_mapping_file(Path(write_mapping), mapping_lines(guess, hints))
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:
             print(escape_controls(f"Wrote a guess. Correct it, then import with --mapping {write_mapping}"))
         return Exit.HELD
-    reading = read_register(tuple(_read(files)), hints, law, today, office=code)
-    states = [_state(taken, law, today) for taken in reading.taken]
+
+    reading = read_register(tuple(_read_files(files)), hints, law, today, office=code)
+    states = [_find_state(right, law, today) for right in reading.taken]
+    list_all = output.verbose > 0
+    lines: list[str] = []
     if output.json:
-        print_json(_document(reading, states, code, today))
-    elif not output.quiet or reading.refused:
-        every = output.verbose > 0
-        lines = _refused(reading, every=every) if output.quiet else _lines(reading, states, code, today, every=every)
-        for line in (*lines, *(() if output.quiet else _next_steps(reading, files, own, mapping, code, today))):
-            print(escape_controls(line))
+        print_json(_format_json(reading, states, code, today))
+    elif not output.quiet:
+        lines += _describe_reading(reading, states, code, today, list_all=list_all)
+        lines += _format_scenario_snippet(reading, files, option_hints, mapping, code, today)
+    elif reading.refused:
+        lines += _describe_refusals(reading, list_all=list_all)
+    for line in lines:
+        print(escape_controls(line))
     return Exit.NOT_HELD if reading.refused else Exit.HELD
 
 
-def _write(path: Path, lines: Iterator[str]) -> None:
+def _write_mapping_file(path: Path, lines: Iterator[str]) -> None:
     if not path.suffix or path.exists():
         raise UsageError(f"--write-mapping needs a new file such as marks.mapping.yaml, not '{truncate(str(path))}'")
     try:
@@ -133,41 +140,64 @@ def _write(path: Path, lines: Iterator[str]) -> None:
         raise ComputerError(f"{path}: {error.strerror or 'cannot be written'}") from error
 
 
-def _pairs(name: str, texts: Sequence[str], *, first: bool = False) -> Iterator[tuple[str, str]]:
-    """`first`: split at the first `=`, because the text after it is the user's."""
-    for text in texts:
-        left, _, right = text.partition("=") if first else text.rpartition("=")
+def _parse_columns(values: Sequence[str]) -> tuple[tuple[str, str], ...]:
+    pairs = _split_pairs("--column", values, at_first=True)
+    return tuple((_require_one_of("field", field, FIELDS), name) for field, name in pairs)
+
+
+def _parse_meanings(
+    option: str, values: Sequence[str], noun: str, choices: Collection[str]
+) -> tuple[tuple[str, str], ...]:
+    """Parse WORD=MEANING pairs, in which each meaning must be one of `choices`."""
+    return tuple((word, _require_one_of(noun, meaning, choices)) for word, meaning in _split_pairs(option, values))
+
+
+def _parse_owners(values: Sequence[str]) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    return tuple((text, tuple(map(str.strip, names.split(";")))) for text, names in _split_pairs("--owners", values))
+
+
+def _split_pairs(option: str, values: Sequence[str], *, at_first: bool = False) -> Iterator[tuple[str, str]]:
+    """Split each value at its last `=`, or with `at_first` at its first, if the right side may contain `=` too."""
+    for value in values:
+        left, _, right = value.partition("=") if at_first else value.rpartition("=")
         if not left.strip() or not right.strip():
-            raise UsageError(f"{name}: '{truncate(text)}' needs a text on both sides of '='")
+            raise UsageError(f"{option}: '{truncate(value)}' needs a text on both sides of '='")
         yield left.strip(), right.strip()
 
 
-def _one_of(noun: str, word: str, known: Collection[str]) -> str:
-    if word not in known:
-        raise UsageError(
-            f"there is no {noun} '{truncate(word)}'; {did_you_mean(word, known) or format_short_list(known, 30)}"
-        )
+def _require_one_of(noun: str, word: str, choices: Collection[str]) -> str:
+    if word not in choices:
+        hint = did_you_mean(word, choices) or format_short_list(choices, 30)
+        raise UsageError(f"there is no {noun} '{truncate(word)}'; {hint}")
     return word
 
 
-def _law(office: str) -> tuple[str, OfficeLaw]:
-    """Without an office, the law of the invented ones counts."""
+def _find_office_law(office: str) -> tuple[str, OfficeLaw]:
+    """Return the office's code and law. Without an office, the law of the invented offices applies."""
     code = names_of().get(office.strip().casefold()) or office.strip().upper()
     if not code or code in INVENTED_CODES:
-        return code, office_law(invented_profile(INVENTED_CODES[0], "", min(known_codes())).legal)
-    return code, office_law(load_profile(OfficeId(_one_of("office", code, real_codes()))).legal)
+        profile = invented_profile(INVENTED_CODES[0], "", min(known_codes()))
+    else:
+        profile = load_profile(OfficeId(_require_one_of("office", code, real_codes())))
+    return code, office_law(profile.legal)
 
 
-def _read(names: Sequence[str]) -> Iterator[File]:
-    left = MOST_BYTES
+def _read_mapping_file(name: str) -> bytes:
+    _, content = next(_read_files([name]))
+    return content
+
+
+def _read_files(names: Sequence[str]) -> Iterator[File]:
+    """Yield the path and content of each named file, and of the data files in each named folder."""
+    remaining_bytes = MOST_BYTES
     for name in dict.fromkeys(names):
-        for path in [Path(name, inner) for inner in data_files_in(Path(name))] or [Path(name)]:
+        paths_in_folder = [Path(name, relative_path) for relative_path in data_files_in(Path(name))]
+        for path in paths_in_folder or [Path(name)]:
             if not path.is_file():
-                raise UsageError(
-                    f"there is no {'table or XML file in' if path.is_dir() else 'file'} '{truncate(name)}'"
-                )
-            left -= path.stat().st_size
-            if left < 0:
+                missing = "table or XML file in" if path.is_dir() else "file"
+                raise UsageError(f"there is no {missing} '{truncate(name)}'")
+            remaining_bytes -= path.stat().st_size
+            if remaining_bytes < 0:
                 raise UnreadableRegister(f"the register has more than {MOST_BYTES >> 20} MiB", "take a part of it")
             try:
                 yield path.as_posix().encode(errors="replace").decode(), path.read_bytes()
@@ -175,123 +205,172 @@ def _read(names: Sequence[str]) -> Iterator[File]:
                 raise ComputerError(f"{path}: {error.strerror or 'cannot be read'}") from error
 
 
-def _state(taken: ParsedRight, law: OfficeLaw, today: date) -> str:
-    """The state that the register shows on this day: an expiry date can say more than the status."""
-    if taken.expires and taken.expires > today:
-        return taken.state
-    holding = holding_of(taken, RightId(""), PartyId, law.office, ())
-    return as_of(part_of(holding, law.office, law.kinds[Kind(taken.kind)], today), today).state.value
+def _find_state(right: ParsedRight, law: OfficeLaw, today: date) -> str:
+    """Return the right's state on this day. An expiry date that has passed can override the status in the file."""
+    if right.expires and right.expires > today:
+        return right.state
+    holding = holding_of(right, RightId(""), PartyId, law.office, ())
+    part = part_of(holding, law.office, law.kinds[Kind(right.kind)], today)
+    return as_of(part, today).state.value
 
 
-def _document(reading: Reading, states: Sequence[str], office: str, today: date) -> bytes:
-    taken = [
-        {**asdict(one), "state": state, "right": right_name(office, one) if office else None}
-        for one, state in zip(reading.taken, states, strict=True)
+def _format_json(reading: Reading, states: Sequence[str], office: str, today: date) -> bytes:
+    rights = [
+        {**asdict(right), "state": state, "right": right_name(office, right) if office else None}
+        for right, state in zip(reading.taken, states, strict=True)
     ]
-    lists = {"refused": reading.refused, "repeated": reading.repeated, "taken": taken}
-    head = {"office": office or None, "calendar": today, "records": sum(map(len, lists.values()))}
+    lists = {"refused": reading.refused, "repeated": reading.repeated, "taken": rights}
+    header = {"office": office or None, "calendar": today, "records": sum(map(len, lists.values()))}
     counts = {f"{name}_count": len(rows) for name, rows in lists.items()}
-    return msgspec.json.encode({**head, **counts, "files": reading.files, "notes": reading.notes, **lists})
+    return msgspec.json.encode({**header, **counts, "files": reading.files, "notes": reading.notes, **lists})
 
 
-def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *, every: bool) -> Iterator[str]:
-    taken, refused, repeated = len(reading.taken), len(reading.refused), len(reading.repeated)
-    yield (
-        f"{taken:,} of {taken + refused:,} records would be taken"
-        + (f", {refused:,} not ({refused / (taken + refused):.1%})." if refused else ".")
-        + (f" {repeated:,} more only repeat{'s' if repeated == 1 else ''} an earlier one." if repeated else "")
-    )
-    for file in reading.files[: None if every else 10]:
+def _describe_reading(
+    reading: Reading, states: Sequence[str], office: str, today: date, *, list_all: bool
+) -> Iterator[str]:
+    yield _describe_totals(reading)
+
+    listed_files = reading.files if list_all else reading.files[:_MAX_FILES_LISTED]
+    for file in listed_files:
         yield from ("", f"Columns of {file.name}")
         width = max((len(truncate(name, 100)) for name in file.columns), default=0)
         yield from (f"  {truncate(name, 100):<{width}}  {field}" for name, field in file.columns.items())
         if file.unused:
             yield f"  not used: {format_short_list(map(truncate, file.unused), 30)}"
-    if taken:
+
+    if reading.taken:
         yield from ("", f"Taken, as of {today}")
-        words: dict[str, dict[str, None]] = {}
-        for one, state in zip(reading.taken, states, strict=True):
-            words.setdefault(state, {})[one.status] = None
-        for state, count in Counter(states).most_common():
-            said = format_short_list((f"'{truncate(word)}'" for word in words[state] if word), 5)
-            yield f"  {count:>7,}  {state:<12} {f'from {said}' if said else ''}".rstrip()
-        kinds = Counter(one.kind for one in reading.taken).most_common()
-        yield f"  by kind: {', '.join(f'{count:,} {kind}' for kind, count in kinds)}"
-        yield from _owners(reading.taken) if taken > _EXAMPLES else ()
-        yield from ("", "Rights" if every else "For example")
-        for one, state in list(zip(reading.taken, states, strict=True))[: None if every else _EXAMPLES]:
-            yield f"  {_right(one, state, office)}"
+        yield from _describe_states(reading.taken, states)
+        kind_counts = Counter(right.kind for right in reading.taken).most_common()
+        yield f"  by kind: {', '.join(f'{count:,} {kind}' for kind, count in kind_counts)}"
+        if len(reading.taken) > _EXAMPLE_COUNT:
+            yield from _describe_owners(reading.taken)
+
+        yield from ("", "Rights" if list_all else "For example")
+        rights_and_states = list(zip(reading.taken, states, strict=True))
+        examples = rights_and_states if list_all else rights_and_states[:_EXAMPLE_COUNT]
+        for right, state in examples:
+            yield f"  {_describe_right(right, state, office)}"
+
     if reading.notes:
         yield from ("", "Check")
         yield from (f"  {note}" for note in reading.notes)
-    if refused:
+
+    if reading.refused:
         yield from ("", "Not taken")
-        yield from _refused(reading, every=every)
+        yield from _describe_refusals(reading, list_all=list_all)
 
 
-def _owners(taken: Sequence[ParsedRight]) -> Iterator[str]:
-    """The extremes, which show a wrong column, a name that is cut in two, and a list that is taken for one name."""
+def _describe_totals(reading: Reading) -> str:
+    imported_count = len(reading.taken)
+    refused_count = len(reading.refused)
+    duplicate_count = len(reading.repeated)
+    total = imported_count + refused_count
 
-    def names(texts: Sequence[str]) -> str:
-        return format_short_list((f"'{truncate(text, 100)}'" for text in texts), 6)
+    line = f"{imported_count:,} of {total:,} records would be taken"
+    line += f", {refused_count:,} not ({refused_count / total:.1%})." if refused_count else "."
+    if duplicate_count:
+        verb = "repeats" if duplicate_count == 1 else "repeat"
+        line += f" {duplicate_count:,} more only {verb} an earlier one."
+    return line
 
-    counts = Counter(name for one in taken for name in one.owners)
-    by_length = sorted(counts, key=len)
+
+def _describe_states(rights: Sequence[ParsedRight], states: Sequence[str]) -> Iterator[str]:
+    """Yield the number of rights in each state, with the status labels that they have in the files."""
+    labels_by_state: dict[str, dict[str, None]] = {}  # the inner dicts are ordered sets
+    for right, state in zip(rights, states, strict=True):
+        labels_by_state.setdefault(state, {})[right.status] = None
+
+    for state, count in Counter(states).most_common():
+        labels = format_short_list((f"'{truncate(label)}'" for label in labels_by_state[state] if label), 5)
+        origin = f"from {labels}" if labels else ""
+        yield f"  {count:>7,}  {state:<12} {origin}".rstrip()
+
+
+def _describe_owners(rights: Sequence[ParsedRight]) -> Iterator[str]:
+    """Yield the most frequent, shortest and longest owner names, and the right with the most co-owners.
+
+    These extremes reveal a wrong column, a name that was cut in two, or a list that was read as one name.
+    """
+
+    def format_names(names: Sequence[str]) -> str:
+        return format_short_list((f"'{truncate(name, 100)}'" for name in names), 6)
+
+    counts = Counter(name for right in rights for name in right.owners)
     yield from ("", f"Owners: {len(counts):,}")
-    yield f"  most rights  {', '.join(f'{names([name])} ({count:,})' for name, count in counts.most_common(_EXAMPLES))}"
-    if len(counts) > _EXAMPLES:
-        yield f"  shortest     {names(by_length[:_EXAMPLES])}"
-        yield f"  longest      {names(by_length[-1:])}"
-    if shared := [one for one in taken if one.owners[1:]]:
-        most = max(shared, key=lambda one: len(one.owners))
-        yield f"  co-owned     {len(shared):,}, such as {most.number} by {names(most.owners)}"
+    top_owners = (f"{format_names([name])} ({count:,})" for name, count in counts.most_common(_EXAMPLE_COUNT))
+    yield f"  most rights  {', '.join(top_owners)}"
+
+    if len(counts) > _EXAMPLE_COUNT:
+        names_by_length = sorted(counts, key=len)
+        yield f"  shortest     {format_names(names_by_length[:_EXAMPLE_COUNT])}"
+        yield f"  longest      {format_names(names_by_length[-1:])}"
+
+    co_owned = [right for right in rights if len(right.owners) > 1]
+    if co_owned:
+        example = max(co_owned, key=lambda right: len(right.owners))
+        yield f"  co-owned     {len(co_owned):,}, such as {example.number} by {format_names(example.owners)}"
 
 
-def _right(one: ParsedRight, state: str, office: str) -> str:
-    days = {"filed": one.filed, "registered": one.registered, "expires": one.expires, "fee due": one.fee_due}
-    facts = (
-        f"'{truncate(one.words)}'" if one.words else "",
-        f"{one.kind}, {state}",
-        f"of {' and '.join(map(truncate, one.owners))}",
-        f"classes {' '.join(map(str, one.classes))}" if one.classes else "",
-        *(f"{name} {day}" for name, day in days.items() if day),
-        f"also at {' '.join(one.territory)}" if one.territory else "",
-        *(f"licensed to {truncate(licence.licensee)}" for licence in one.licences),
-        *(f"pledged to {truncate(pledge.pledgee)}" for pledge in one.pledges),
-        *(f"priority {claim.filed}" for claim in one.priorities),
-        *(f"based on {mark.office} {truncate(mark.number)}" for mark in one.basic_marks),
-    )
-    return f"{right_name(office, one) if office else one.number}  {', '.join(filter(None, facts))}"
+def _describe_right(right: ParsedRight, state: str, office: str) -> str:
+    details = []
+    if right.words:
+        details.append(f"'{truncate(right.words)}'")
+    details.append(f"{right.kind}, {state}")
+    details.append(f"of {' and '.join(map(truncate, right.owners))}")
+    if right.classes:
+        details.append(f"classes {' '.join(map(str, right.classes))}")
+
+    dates = {"filed": right.filed, "registered": right.registered, "expires": right.expires, "fee due": right.fee_due}
+    details += [f"{label} {day}" for label, day in dates.items() if day]
+    if right.territory:
+        details.append(f"also at {' '.join(right.territory)}")
+    details += [f"licensed to {truncate(licence.licensee)}" for licence in right.licences]
+    details += [f"pledged to {truncate(pledge.pledgee)}" for pledge in right.pledges]
+    details += [f"priority {claim.filed}" for claim in right.priorities]
+    details += [f"based on {mark.office} {truncate(mark.number)}" for mark in right.basic_marks]
+
+    name = right_name(office, right) if office else right.number
+    return f"{name}  {', '.join(details)}"
 
 
-def _refused(reading: Reading, *, every: bool) -> Iterator[str]:
-    """The first rows of each cause come first, so that one cause does not hide the others."""
-    seen: Counter[tuple[str, str]] = Counter()
-    order = []
-    for at, one in enumerate(reading.refused):
-        cause = (one.field, one.why if one.field == "owner" else one.remedy)
-        seen[cause] += 1
-        order.append((seen[cause], at))
-    shown = sorted(at for _, at in sorted(order)[: None if every else _MOST_REFUSED])
-    yield from (f"  {reading.refused[at]}" for at in shown)
-    if len(order) > len(shown):
-        yield f"  and {len(order) - len(shown):,} more; -v or --json lists all"
+def _describe_refusals(reading: Reading, *, list_all: bool) -> Iterator[str]:
+    """Yield the refused records in file order.
+
+    A shortened list takes the first records of each cause, so that a frequent cause does not hide the others.
+    """
+    counts_by_cause: Counter[tuple[str, str]] = Counter()
+    ranking = []
+    for index, refusal in enumerate(reading.refused):
+        cause = (refusal.field, refusal.why if refusal.field == "owner" else refusal.remedy)
+        counts_by_cause[cause] += 1
+        ranking.append((counts_by_cause[cause], index))
+    ranking.sort()
+
+    selected = ranking if list_all else ranking[:_MAX_REFUSALS_LISTED]
+    for index in sorted(index for _, index in selected):
+        yield f"  {reading.refused[index]}"
+    if len(ranking) > len(selected):
+        yield f"  and {len(ranking) - len(selected):,} more; -v or --json lists all"
 
 
-def _beside(path: Path) -> str:
-    """How a scenario names a file: from the working folder if it lies below that, else from the file's own."""
-    return path.resolve().name if path.is_absolute() or ".." in path.parts else path.as_posix()
+def _format_scenario_path(path: Path) -> str:
+    """Return the path as a scenario would write it: relative if it is below the working folder, else only the name."""
+    if path.is_absolute() or ".." in path.parts:
+        return path.resolve().name
+    return path.as_posix()
 
 
-def _next_steps(
+def _format_scenario_snippet(
     reading: Reading, files: Sequence[str], hints: Hints, mapping: str, office: str, today: date
 ) -> Iterator[str]:
-    said = {
-        "files": format_inline_list([_beside(Path(name)) for name in files]),
-        "mapping": mapping and quoted(_beside(Path(mapping))),
+    """Yield the YAML lines with which a scenario imports the files in the same way."""
+    fields = {
+        "files": format_inline_list([_format_scenario_path(Path(name)) for name in files]),
+        "mapping": mapping and quoted(_format_scenario_path(Path(mapping))),
         **write_fields(MAPPING.fields, hints),
         "unreadable": "skip" if reading.refused else "",
     }
     yield from ("", "In a scenario beside the files")
     yield from (f"  calendar: {today}", "  holdings:", f"    {office or 'OFFICE'}:")
-    yield from (f"      {key}: {text}" for key, text in said.items() if text)
+    yield from (f"      {key}: {text}" for key, text in fields.items() if text)

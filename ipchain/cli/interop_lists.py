@@ -1,9 +1,10 @@
-"""`ipchain list mappings`, `list pairs` and `list conflicts`: how the offices' records and status labels fit together.
+"""`ipchain list mappings`, `list pairs` and `list conflicts`: how well the offices' records and statuses interoperate.
 
-Each line is a name, a sentence, and the same as values for machines; shares are exact fractions, written `61/184`.
-What is not measured is null there, with the reason beside it.
+Each entry has a name, a sentence, and the same data as JSON values. There, shares are exact fractions such as
+`61/184`, and a value that was not measured is null, with the reason beside it.
 
-Not here: how the figures are made (`ipchain.interop`), and the figures of a run (its report).
+A status code is mapped to a common status word on two bases: published sources, and ipchain's own model.
+`ipchain.interop` computes the metrics. Those of a run are in its report.
 """
 
 from collections import Counter
@@ -24,8 +25,8 @@ from ipchain.sentences.citation import cited
 
 Plain = str | int | None | list[str] | dict[str, "Plain"]
 
-_MOST_NAMED: Final = 4
-_WHY: Final = {
+_MAX_SENDERS_NAMED: Final = 4
+_NO_KAPPA_REASONS: Final = {
     NO_COMMON_CODE: "no code in common whose word is known at both",
     ONE_WORD_ONLY: "both give one and the same word to everything",
 }
@@ -33,7 +34,7 @@ _WHY: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line of a list: its name, the sentence, and the values behind it."""
+    """One entry of a list: its name, a sentence for people, and the values for JSON."""
 
     name: str
     sentence: str
@@ -41,34 +42,36 @@ class Line:
 
 
 def mappings() -> Iterator[Line]:
-    """Each status code that each office uses for trade marks, with its common word where one is known."""
+    """Yield each status code that each office uses for trade marks, with its common status word where one is known."""
     table = load_standards().table
     for office in known_codes():
         legal = load_profile(office).legal
         opposition = legal.opposition.get(Kind.TRADE_MARK)
         if opposition is None:
             continue
-        cycle = TABLES[Kind.TRADE_MARK][opposition.mode.value]
-        read = codes_of(table, office, Kind.TRADE_MARK, cycle, Basis.SOURCES)
-        model = codes_of(table, office, Kind.TRADE_MARK, cycle, Basis.MODEL)
-        for code in model.codes:
-            yield _mapping(read, model, code)
+        life_cycle = TABLES[Kind.TRADE_MARK][opposition.mode.value]
+        source_codes = codes_of(table, office, Kind.TRADE_MARK, life_cycle, Basis.SOURCES)
+        model_codes = codes_of(table, office, Kind.TRADE_MARK, life_cycle, Basis.MODEL)
+        for code in model_codes.codes:
+            yield _build_mapping_entry(source_codes, model_codes, code)
 
 
 def pairs() -> Iterator[Line]:
-    """Every ordered pair of the complete offices: mapping coverage, kappa and round-trip loss."""
-    for pair in _complete_pairs():
+    """Yield the mapping coverage, kappa and round-trip loss of every ordered pair of offices with complete data."""
+    for pair in _build_complete_pairs():
         trip = pair.trip
+        coverage = _describe_coverage(pair.model, pair.sources)
+        agreement = _describe_agreement(pair.model, pair.sources)
         yield Line(
             f"{pair.sender}->{pair.receiver}",
-            f"{_loses(trip)}; {_matched(pair.model, pair.sources)}; {_agreeing(pair.model, pair.sources)}",
+            f"{_describe_loss(trip)}; {coverage}; {agreement}",
             {
                 "sender": pair.sender,
                 "receiver": pair.receiver,
-                "read": _agreed_values(pair.sources),
-                "model": _agreed_values(pair.model),
-                "loss": _exact(trip.loss),
-                "certain_loss": _exact(trip.least),
+                "read": _build_agreement_values(pair.sources),
+                "model": _build_agreement_values(pair.model),
+                "loss": _format_fraction(trip.loss),
+                "certain_loss": _format_fraction(trip.least),
                 "fields": trip.fields,
                 "equal": trip.equal,
                 "lost": trip.lost,
@@ -79,132 +82,141 @@ def pairs() -> Iterator[Line]:
 
 
 def remarkable_pairs() -> Iterator[str]:
-    """What stands out among the pairs: the greatest loss, the fields that get lost, the worst agreement, the gaps."""
-    every = _complete_pairs()
-    by_loss = sorted(((pair.trip.least, pair) for pair in every if pair.trip.least), key=lambda one: -one[0])
-    if by_loss:
-        most, least = by_loss[0][0], by_loss[-1][0]
-        worst = [pair for loss, pair in by_loss if loss == most]
-        yield f"A record loses most on the way {_among(worst)}: at least {float(100 * most):.1f} % there and back."
-        yield f"{len(by_loss)} of {len(every)} pairs lose something; the least of them {float(100 * least):.1f} %."
-    for field, count in Counter(field for pair in every for field in pair.trip.gone).most_common():
-        losing = [pair for pair in every if field in pair.trip.gone]
-        where = "in every pair" if count == len(every) else f"in {count} pairs, {_among(losing)}"
-        yield f"The field '{field.replace('_', ' ')}' can get lost {where}."
-    read = [(pair.sources.kappa.value, pair) for pair in every if pair.sources.kappa.value is not None]
-    by_chance = dict.fromkeys("-".join(sorted((pair.sender, pair.receiver))) for kappa, pair in read if kappa <= 0)
-    if by_chance:
-        yield f"By published sources, status codes agree no better than by chance between {', '.join(by_chance)}."
-    if len(read) < len(every):
-        yield f"Not known from published sources: how well {len(every) - len(read)} of {len(every)} pairs agree."
+    """Yield sentences on the greatest round-trip loss, the lost fields, the worst agreement and the gaps in sources."""
+    office_pairs = _build_complete_pairs()
+    total = len(office_pairs)
+
+    losses = [(pair.trip.least, pair) for pair in office_pairs if pair.trip.least]
+    if losses:
+        max_loss = max(loss for loss, _ in losses)
+        min_loss = min(loss for loss, _ in losses)
+        worst_pairs = _describe_pairs([pair for loss, pair in losses if loss == max_loss])
+        yield f"A record loses most on the way {worst_pairs}: at least {float(100 * max_loss):.1f} % there and back."
+        yield f"{len(losses)} of {total} pairs lose something; the least of them {float(100 * min_loss):.1f} %."
+
+    lost_field_counts = Counter(field for pair in office_pairs for field in pair.trip.gone)
+    for field, count in lost_field_counts.most_common():
+        affected_pairs = [pair for pair in office_pairs if field in pair.trip.gone]
+        extent = "in every pair" if count == total else f"in {count} pairs, {_describe_pairs(affected_pairs)}"
+        yield f"The field '{field.replace('_', ' ')}' can get lost {extent}."
+
+    kappas = [(pair.sources.kappa.value, pair) for pair in office_pairs if pair.sources.kappa.value is not None]
+    chance_level_pairs = ["-".join(sorted((pair.sender, pair.receiver))) for kappa, pair in kappas if kappa <= 0]
+    if chance_level_pairs:
+        names = ", ".join(dict.fromkeys(chance_level_pairs))
+        yield f"By published sources, status codes agree no better than by chance between {names}."
+    if len(kappas) < total:
+        yield f"Not known from published sources: how well {total - len(kappas)} of {total} pairs agree."
 
 
 @cache
-def _complete_pairs() -> tuple[Pair, ...]:
+def _build_complete_pairs() -> tuple[Pair, ...]:
     standards = load_standards()
     profiles = [load_profile(code).legal for code in standards.table.complete.value]
     return tuple(all_pairs(profiles, standards.model, standards.table))
 
 
-def _among(some: Sequence[Pair]) -> str:
-    """Pairs by their receivers: `to IB from EM, AU`, or `to RU from 12 offices`."""
-    senders: dict[str, list[str]] = {}
-    for pair in some:
-        senders.setdefault(pair.receiver, []).append(pair.sender)
-    return " and ".join(
-        f"to {receiver} from {', '.join(codes) if len(codes) <= _MOST_NAMED else f'{len(codes)} offices'}"
-        for receiver, codes in senders.items()
-    )
+def _describe_pairs(office_pairs: Sequence[Pair]) -> str:
+    """Describe pairs grouped by receiver: `to IB from EM, AU`, or `to RU from 12 offices`."""
+    senders_by_receiver: dict[str, list[str]] = {}
+    for pair in office_pairs:
+        senders_by_receiver.setdefault(pair.receiver, []).append(pair.sender)
+
+    phrases = []
+    for receiver, senders in senders_by_receiver.items():
+        origin = ", ".join(senders) if len(senders) <= _MAX_SENDERS_NAMED else f"{len(senders)} offices"
+        phrases.append(f"to {receiver} from {origin}")
+    return " and ".join(phrases)
 
 
 def conflicting() -> Iterator[Line]:
-    """Every row of every group of status labels that say the same and are mapped to different words."""
+    """Yield the status labels that have the same meaning but are mapped to different common words."""
     for conflict in conflicts(load_standards().table):
         for row in conflict.rows:
             yield Line(
                 f"{conflict.meaning}/{row.where}",
-                f"'{row.label}' is {row.word.value.value}; {_rests_on(row.word)}",
+                f"'{row.label}' is {row.word.value.value}; {_describe_source(row.word)}",
                 {
                     "meaning": conflict.meaning,
                     "where": row.where,
                     "label": row.label,
                     "word": row.word.value.value,
-                    **_fact_values(row.word),
+                    **_build_source_values(row.word),
                 },
             )
 
 
-def _mapping(read: Codes, model: Codes, code: str) -> Line:
-    known = read.words.get(code)
-    ruled = model.words.get(code)
-    if known is not None:
-        said = f"{known.value.value}; {_rests_on(known)}"
-    elif ruled is not None:
-        said = f"unknown; the model says {ruled.value.value}"
+def _build_mapping_entry(source_codes: Codes, model_codes: Codes, code: str) -> Line:
+    source_word = source_codes.words.get(code)
+    model_word = model_codes.words.get(code)
+    if source_word is not None:
+        sentence = f"{source_word.value.value}; {_describe_source(source_word)}"
+    elif model_word is not None:
+        sentence = f"unknown; the model says {model_word.value.value}"
     else:
-        said = "unknown, also to the model"
-    fact = known or ruled
-    return Line(
-        f"{read.office}/{code}",
-        said,
-        {
-            "office": read.office,
-            "code": code,
-            "word": known.value.value if known is not None else None,
-            "model_word": ruled.value.value if ruled is not None else None,
-            **(_fact_values(fact) if fact is not None else {}),
-        },
-    )
+        sentence = "unknown, also to the model"
+
+    values: dict[str, Plain] = {
+        "office": source_codes.office,
+        "code": code,
+        "word": source_word.value.value if source_word is not None else None,
+        "model_word": model_word.value.value if model_word is not None else None,
+    }
+    fact = source_word or model_word
+    if fact is not None:
+        values |= _build_source_values(fact)
+    return Line(f"{source_codes.office}/{code}", sentence, values)
 
 
-def _loses(trip: Trip) -> str:
-    """The share of a record that a round trip loses."""
+def _describe_loss(trip: Trip) -> str:
+    """Describe the share of a record that a round trip loses, from the certain loss to the possible one."""
     fields = f" ({', '.join(name.replace('_', ' ') for name in trip.gone)})" if trip.gone else ""
     if trip.loss is None or trip.least is None:
         return "what a record loses there and back is not measured"
     return f"a record loses {float(100 * trip.least):.1f} to {float(100 * trip.loss):.1f} % there and back{fields}"
 
 
-def _matched(model: Agreed, sources: Agreed) -> str:
-    of = f"of {model.coverage.used} status codes"
+def _describe_coverage(model: Agreed, sources: Agreed) -> str:
     return (
-        f"{model.coverage.mapped} {of} have a common word by our rule, {sources.coverage.mapped} by published sources"
+        f"{model.coverage.mapped} of {model.coverage.used} status codes have a common word by our rule, "
+        f"{sources.coverage.mapped} by published sources"
     )
 
 
-def _agreeing(model: Agreed, sources: Agreed) -> str:
-    """Cohen's kappa in words: 1 is full agreement, 0 is what chance would give."""
-    told = [
-        f"{float(one.kappa.value):.2f} by {by}"
-        for one, by in ((model, "our rule"), (sources, "published sources"))
-        if one.kappa.value is not None
+def _describe_agreement(model: Agreed, sources: Agreed) -> str:
+    """Describe Cohen's kappa on each basis: 1 is full agreement, 0 is what chance would give."""
+    phrases = [
+        f"{float(kappa):.2f} by {basis}"
+        for kappa, basis in ((model.kappa.value, "our rule"), (sources.kappa.value, "published sources"))
+        if kappa is not None
     ]
-    why = _WHY.get(model.kappa.why, "")
-    return f"agreement (1 full, 0 chance) {', '.join(told)}" if told else f"agreement not measured: {why}"
+    if phrases:
+        return f"agreement (1 full, 0 chance) {', '.join(phrases)}"
+    return f"agreement not measured: {_NO_KAPPA_REASONS.get(model.kappa.why, '')}"
 
 
-def _agreed_values(agreed: Agreed) -> dict[str, Plain]:
+def _build_agreement_values(agreement: Agreed) -> dict[str, Plain]:
     return {
-        "coverage": _exact(agreed.coverage.share),
-        "mapped": agreed.coverage.mapped,
-        "used": agreed.coverage.used,
-        **_kappa_values(agreed.kappa),
+        "coverage": _format_fraction(agreement.coverage.share),
+        "mapped": agreement.coverage.mapped,
+        "used": agreement.coverage.used,
+        **_build_kappa_values(agreement.kappa),
     }
 
 
-def _kappa_values(kappa: Kappa) -> dict[str, Plain]:
-    return {"kappa": _exact(kappa.value), "kappa_items": kappa.items, "kappa_why_not": kappa.why or None}
+def _build_kappa_values(kappa: Kappa) -> dict[str, Plain]:
+    return {"kappa": _format_fraction(kappa.value), "kappa_items": kappa.items, "kappa_why_not": kappa.why or None}
 
 
-def _exact(share: Fraction | None) -> str | None:
+def _format_fraction(share: Fraction | None) -> str | None:
     return None if share is None else str(share)
 
 
-def _rests_on(fact: Fact[Word]) -> str:
+def _describe_source(fact: Fact[Word]) -> str:
     return f"{cited(fact)}, {fact.as_of.isoformat()}, {fact.confidence.value}"
 
 
-def _fact_values(fact: Fact[Word]) -> dict[str, Plain]:
+def _build_source_values(fact: Fact[Word]) -> dict[str, Plain]:
     return {
         "source": fact.source,
         "as_of": fact.as_of.isoformat(),

@@ -1,4 +1,4 @@
-"""`ipchain list`: the closed vocabularies of scenario files, each word with its meaning."""
+"""`ipchain list`: print the names that scenario files can use, each with its meaning, and the shipped examples."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Annotated, Final, Literal, get_args
@@ -33,10 +33,10 @@ What = Literal[
 Row = tuple[str, str]
 """A word and its meaning."""
 
-_SPOKEN: Final = ("en",)
+_AVAILABLE_LANGUAGES: Final = ("en",)
 """Languages in which messages and reports exist today."""
 
-_LATER: Final = "not available yet"
+_UNAVAILABLE_NOTE: Final = "not available yet"
 
 
 def show(
@@ -54,78 +54,83 @@ def show(
     """
     if what is None:
         names = get_args(What)
-        print(msgspec.json.encode(names).decode() if output.json else "\n".join(f"ipchain list {one}" for one in names))
+        if output.json:
+            print(msgspec.json.encode(names).decode())
+        else:
+            print("\n".join(f"ipchain list {name}" for name in names))
         return Exit.HELD
-    detailed = _DETAILED.get(what)
-    lines = tuple(detailed()) if detailed is not None else ()
-    rows = tuple((line.name, line.sentence) for line in lines) if detailed is not None else tuple(_LISTS[what]())
-    if output.json and detailed is not None:
-        print_json(
-            msgspec.json.encode([{"name": line.name, "meaning": line.sentence, **line.values} for line in lines])
-        )
-        return Exit.HELD
+
+    if what in _DETAILED_LISTS:
+        entries = list(_DETAILED_LISTS[what]())
+    else:
+        entries = [Line(name, meaning, {}) for name, meaning in _SIMPLE_LISTS[what]()]
     if output.json:
-        print_json(msgspec.json.encode([{"name": name, "meaning": meaning} for name, meaning in rows]))
+        objects = [{"name": entry.name, "meaning": entry.sentence, **entry.values} for entry in entries]
+        print_json(msgspec.json.encode(objects))
         return Exit.HELD
+
     if what == "pairs":
         print(*remarkable_pairs(), sep="\n", end="\n\n")
-    width = max((len(name) for name, _ in rows), default=0)
-    for name, meaning in rows:
-        print(escape_controls(f"{name:<{width}}  {meaning}"))
+    width = max((len(entry.name) for entry in entries), default=0)
+    for entry in entries:
+        print(escape_controls(f"{entry.name:<{width}}  {entry.sentence}"))
     return Exit.HELD
 
 
-def _offices() -> Iterable[Row]:
+def _list_offices() -> Iterable[Row]:
     return ((code, name if code in known_codes() else f"{name} (law unknown)") for code, name in real_codes().items())
 
 
-def _models() -> Iterable[Row]:
+def _list_models() -> Iterable[Row]:
     for name, model in MODELS.items():
-        fewest = "any number of offices" if model.smallest == 1 else f"{model.smallest} offices or more"
-        yield name, f"{MODEL_WORDS.words[name]}; {fewest}; {model.paper}"
-    yield from _installed("protocol")
+        size = "any number of offices" if model.smallest == 1 else f"{model.smallest} offices or more"
+        yield name, f"{MODEL_WORDS.words[name]}; {size}; {model.paper}"
+    yield from _list_plugins("protocol")
 
 
-def _installed(kind: PluginKind) -> Iterable[Row]:
-    return ((name, f"installed plugin: {point.value}") for name, point in installed(kind).items())
+def _list_plugins(kind: PluginKind) -> Iterable[Row]:
+    return ((name, f"installed plugin: {entry_point.value}") for name, entry_point in installed(kind).items())
 
 
-def _faults() -> Iterable[Row]:
+def _list_faults() -> Iterable[Row]:
     for word in FAULT.words:
-        yield word.key, _meaning(word.meaning, unavailable=word.unavailable)
+        yield word.key, _mark_if_unavailable(word.meaning, unavailable=word.unavailable)
 
 
-def _checks() -> Iterable[Row]:
+def _list_checks() -> Iterable[Row]:
     for word in CHECK.words:
-        yield word.key, _meaning(word.meaning, unavailable=word.unavailable)
+        yield word.key, _mark_if_unavailable(word.meaning, unavailable=word.unavailable)
     for name, meaning in ANY_GUARANTEE.items():
         kind = "built-in guarantee" if name in BUILT_IN else "guarantee"
         yield name, f"{kind}: {meaning}"
-    yield from _installed("check")
+    yield from _list_plugins("check")
 
 
-def _metrics() -> Iterable[Row]:
+def _list_metrics() -> Iterable[Row]:
     for name, metric in ANY_METRIC.items():
-        yield name, _meaning(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable)
-    yield from _installed("metric")
+        yield (
+            name,
+            _mark_if_unavailable(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable),
+        )
+    yield from _list_plugins("metric")
 
 
-def _reasons() -> Iterable[Row]:
-    return ((code, " Or: ".join(said)) for code, said in reasons().items())
+def _list_reasons() -> Iterable[Row]:
+    return ((code, " Or: ".join(meanings)) for code, meanings in reasons().items())
 
 
-def _examples() -> Iterable[Row]:
+def _list_examples() -> Iterable[Row]:
     for name in indexed(name for name, _ in shipped_scenarios(with_large=True)):
         scenario, _ = examine(name.rpartition("/")[2], allow_large=True)
         yield name, scenario.title if scenario is not None else "does not load; see 'ipchain check'"
 
 
-def _needs() -> Iterable[Row]:
+def _list_needs() -> Iterable[Row]:
     return ((name, load_needs(name).title) for name, _ in shipped_needs())
 
 
-def _cases() -> Iterable[Line]:
-    """A case asks about the law of its first office, and its description ends with the source."""
+def _list_cases() -> Iterable[Line]:
+    """Yield the worked cases. Each asks about the law of its first office, and its description ends with the source."""
     for name, _ in shipped_cases():
         scenario, _ = examine(name)
         if scenario is None:
@@ -137,33 +142,33 @@ def _cases() -> Iterable[Line]:
         yield Line(name, f"{office}  {scenario.title}  [{source}]", values)
 
 
-def _languages() -> Iterable[Row]:
+def _list_languages() -> Iterable[Row]:
     language = TOP.field("language")
     assert language is not None and isinstance(language.shape, OneOf), language  # noqa: PT018 - one statement
     for code, name in language.shape.words.items():
-        yield code, _meaning(name, unavailable=code not in _SPOKEN)
+        yield code, _mark_if_unavailable(name, unavailable=code not in _AVAILABLE_LANGUAGES)
 
 
-def _meaning(text: str, *, unavailable: bool) -> str:
-    return f"{text} ({_LATER})" if unavailable else text
+def _mark_if_unavailable(text: str, *, unavailable: bool) -> str:
+    return f"{text} ({_UNAVAILABLE_NOTE})" if unavailable else text
 
 
-_LISTS: Final[Mapping[What, Callable[[], Iterable[Row]]]] = {
-    "offices": _offices,
-    "models": _models,
-    "faults": _faults,
-    "checks": _checks,
-    "metrics": _metrics,
-    "reasons": _reasons,
-    "examples": _examples,
-    "needs": _needs,
-    "languages": _languages,
+_SIMPLE_LISTS: Final[Mapping[What, Callable[[], Iterable[Row]]]] = {
+    "offices": _list_offices,
+    "models": _list_models,
+    "faults": _list_faults,
+    "checks": _list_checks,
+    "metrics": _list_metrics,
+    "reasons": _list_reasons,
+    "examples": _list_examples,
+    "needs": _list_needs,
+    "languages": _list_languages,
 }
 
-_DETAILED: Final[Mapping[What, Callable[[], Iterable[Line]]]] = {
+_DETAILED_LISTS: Final[Mapping[What, Callable[[], Iterable[Line]]]] = {
     "mappings": mappings,
     "pairs": pairs,
     "conflicts": conflicting,
-    "cases": _cases,
+    "cases": _list_cases,
 }
 """Lists whose JSON form has further values."""
