@@ -1,8 +1,8 @@
-"""`ipchain node backup` and `restore`.
+"""`ipchain node backup` and `restore`: copy an office's store to a file, and rebuild a lost store from that file.
 
-A backup restores an office's records but not its right to vote, because it may have voted since.
+A backup restores an office's records but not its right to vote in consensus, because it may have voted since.
 
-Not here: copying a store (`node.storage`), what a restored one may do (`recovery.diagnosis`).
+`node.storage` copies the store. `recovery.diagnosis` decides what a restored office may do.
 """
 
 import asyncio
@@ -34,7 +34,7 @@ Copy = Annotated[Path, Parameter(help="The file with the copy.")]
 Folder = Annotated[Path | None, flag("--folder", help="The office's own folder; network/offices/OFFICE when left out.")]
 Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folder when left out.")]
 
-_VOTE: Final = "It will follow the others and answer, but not vote: it may have voted since the backup."
+_NO_VOTE_NOTICE: Final = "It will follow the others and answer, but not vote: it may have voted since the backup."
 
 
 def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = None) -> Exit:
@@ -42,57 +42,62 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
 
     Exit code 1: the backup is made, but a deposit is missing or damaged in it.
     """
-    place = data or _home_of(office, folder) / "data"
+    data_folder = data or _find_office_folder(office, folder) / "data"
     if to.exists():
         raise UsageError(f"{to} is there already; name a new file for the backup")
     if not to.absolute().parent.is_dir():
         raise UsageError(f"there is no folder {to.absolute().parent}; make it first, or name another one")
 
-    async def ask() -> str:
-        async with connect_when_ready(place) as client:
-            runs = (await client.standing()).office
-            if runs != office:
-                raise UsageError(f"in {place} runs {runs}, not {office}")
+    async def back_up_running_office() -> str:
+        """Ask the office to copy its store. Return its problem with deposits, or an empty string."""
+        async with connect_when_ready(data_folder) as client:
+            running_office = (await client.standing()).office
+            if running_office != office:
+                raise UsageError(f"in {data_folder} runs {running_office}, not {office}")
             with suppress(RequestRefused):
                 await client.copy(to)
             if not to.exists():
                 # Under systemd, the office can write only inside its folder and has its own /tmp.
-                with tempfile.TemporaryDirectory(prefix="backup-", dir=place) as inside:
-                    await client.copy(Path(inside, to.name))
-                    _copy_durably(Path(inside, to.name), to)
+                with tempfile.TemporaryDirectory(prefix="backup-", dir=data_folder) as staging_folder:
+                    await client.copy(Path(staging_folder, to.name))
+                    _copy_durably(Path(staging_folder, to.name), to)
             return (await client.standing()).deposits
 
     try:
-        problem = asyncio.run(ask())
+        problem = asyncio.run(back_up_running_office())
     except OfficeGone:
-        copy_store(place, to)
-        count = count_changed(FolderOnDisk(place))
-        problem = f"deposits that are missing or damaged: {count:,}; start {office}, whose health names them" * bool(
-            count
-        )
+        copy_store(data_folder, to)
+        damaged_count = count_changed(FolderOnDisk(data_folder))
+        problem = ""
+        if damaged_count:
+            problem = (
+                f"deposits that are missing or damaged: {damaged_count:,}; start {office}, whose health names them"
+            )
     except RequestRefused as error:
         raise ComputerError(str(error)) from error
-    made = f"made {to}, {to.stat().st_size:,} bytes"
+
+    summary = f"made {to}, {to.stat().st_size:,} bytes"
     if problem:
-        print(escape_controls(f"{made}, with the ledger of {office}, but NOT complete: {problem}"))
+        print(escape_controls(f"{summary}, with the ledger of {office}, but NOT complete: {problem}"))
         print("Keep older backups until that is repaired, and then make a new one.")
         return Exit.NOT_HELD
-    print(escape_controls(f"{made}, with all that {office} had recorded"))
+    print(escape_controls(f"{summary}, with all that {office} had recorded"))
     return Exit.HELD
 
 
-def _copy_durably(source: Path, to: Path) -> None:
+def _copy_durably(source: Path, destination: Path) -> None:
+    """Copy the file with mode 0600, sync it, and only then rename it into place."""
     try:
-        with source.open("rb") as original, tempfile.TemporaryDirectory(dir=to.parent) as beside:
-            with Path(beside, to.name).open("wb") as copy:
+        with source.open("rb") as original, tempfile.TemporaryDirectory(dir=destination.parent) as staging_folder:
+            with Path(staging_folder, destination.name).open("wb") as copy:
                 os.fchmod(copy.fileno(), 0o600)
                 shutil.copyfileobj(original, copy)
                 copy.flush()
                 os.fsync(copy.fileno())
-            Path(copy.name).rename(to)
-        FolderOnDisk(to.parent).sync()
+            Path(copy.name).rename(destination)
+        FolderOnDisk(destination.parent).sync()
     except OSError as error:
-        raise ComputerError(f"the backup {to} could not be made: {error.strerror or error}") from error
+        raise ComputerError(f"the backup {destination} could not be made: {error.strerror or error}") from error
 
 
 def restore(
@@ -105,20 +110,26 @@ def restore(
     data: Data = None,
 ) -> Exit:
     """Restore a lost store from a backup."""
-    file, home = read_consortium(consortium), _home_of(office, folder)
-    place = data or home / "data"
-    if office not in file.members:
-        raise UsageError(f"{office} is not a member of '{file.network}'; members: {', '.join(file.members)}")
+    consortium_file = read_consortium(consortium)
+    office_folder = _find_office_folder(office, folder)
+    data_folder = data or office_folder / "data"
+    if office not in consortium_file.members:
+        members = ", ".join(consortium_file.members)
+        raise UsageError(f"{office} is not a member of '{consortium_file.network}'; members: {members}")
     if not copy.is_file():
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
+
     member = OfficeId(office)
-    restore_store(copy, place, StoreIdentity(file.network, member, file.store_key(member)))
-    print(escape_controls(f"{office} has its records of the copy again, in {place}; run 'ipchain node' without --new"))
-    print(_VOTE)
-    print(escape_controls(f"It votes again under a new key: {new_key_words(office, home / 'keys', str(consortium))}"))
+    restore_store(copy, data_folder, StoreIdentity(consortium_file.network, member, consortium_file.store_key(member)))
+
+    summary = f"{office} has its records of the copy again, in {data_folder}; run 'ipchain node' without --new"
+    print(escape_controls(summary))
+    print(_NO_VOTE_NOTICE)
+    new_key_advice = new_key_words(office, office_folder / "keys", str(consortium))
+    print(escape_controls(f"It votes again under a new key: {new_key_advice}"))
     print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")
     return Exit.HELD
 
 
-def _home_of(office: str, folder: Path | None) -> Path:
+def _find_office_folder(office: str, folder: Path | None) -> Path:
     return folder or Path("network") / "offices" / office

@@ -1,4 +1,7 @@
-"""`ipchain consortium`: the one file that every office of a real network has, made from the offices' cards."""
+"""`ipchain consortium`: create, renew and inspect the consortium file, which all offices of a real network share.
+
+The file combines a scenario with each office's card (its file of public keys).
+"""
 
 import os
 from pathlib import Path
@@ -39,18 +42,20 @@ def make(
     force: Force = False,
 ) -> Exit:
     """Combine the offices' public keys and the scenario into the consortium file."""
-    read = [read_card(path) for path in cards]
-    if others := [card for card in read if card.network != read[0].network]:
-        raise UsageError(f"the cards are of different networks: '{read[0].network}' and '{others[0].network}'")
-    members = {card.office: card.keys for card in read}
-    if len(members) < len(read):
+    office_cards = [read_card(path) for path in cards]
+    for card in office_cards:
+        if card.network != office_cards[0].network:
+            raise UsageError(f"the cards are of different networks: '{office_cards[0].network}' and '{card.network}'")
+    members = {card.office: card.keys for card in office_cards}
+    if len(members) < len(office_cards):
         raise UsageError("one office has two cards here; leave the older one out")
     if not force and os.path.lexists(out):
         raise UsageError(f"{out} is already there; choose another file, or --force to replace it")
-    made = consortium_of(read[0].network, load(scenario), members)
-    _write(out, made)
+
+    consortium_file = consortium_of(office_cards[0].network, load(scenario), members)
+    _write_file(out, consortium_file)
     print(escape_controls(f"made {out} with {len(members)} offices"))
-    _tell(made)
+    _print_summary(consortium_file)
     return Exit.HELD
 
 
@@ -67,14 +72,16 @@ def renew(
     out: Annotated[Path | None, flag("--out", "-o", help="The new file; without it the old one is replaced.")] = None,
 ) -> Exit:
     """Put changes of keys in force: stop the offices at one block, renew the file, copy it, start them again."""
-    before = read_consortium(file)
-    read = [read_change(path) for path in changes or ()]
-    if others := [network for network, _ in read if network != before.network]:
-        raise UsageError(f"this change is of the network '{others[0]}', and {file} of '{before.network}'")
-    made = renewed(before, [signed for _, signed in read], after)
-    _write(out or file, made)
+    old_file = read_consortium(file)
+    key_changes = [read_change(path) for path in changes or ()]
+    for network, _ in key_changes:
+        if network != old_file.network:
+            raise UsageError(f"this change is of the network '{network}', and {file} of '{old_file.network}'")
+
+    new_file = renewed(old_file, [signed_change for _, signed_change in key_changes], after)
+    _write_file(out or file, new_file)
     print(escape_controls(f"renewed {out or file}"))
-    _tell(made)
+    _print_summary(new_file)
     return Exit.HELD
 
 
@@ -86,20 +93,24 @@ def show(
     card: Annotated[Path | None, flag("--card", help="Also say whether the keys of this card are in it.")] = None,
 ) -> Exit:
     """Show the members and the fingerprint, which must be the same at every office."""
-    read = read_consortium(file)
-    own = read_card(card) if card is not None else None
-    _tell(read)
-    if own is None:
+    consortium_file = read_consortium(file)
+    office_card = read_card(card) if card is not None else None
+    _print_summary(consortium_file)
+    if office_card is None:
         return Exit.HELD
-    tenures = read.history.tenures
-    had = {one.key for role in KeyRole for one in tenures.get((own.office, role), ())}
-    if own.network == read.network and {own.keys.of(role) for role in KeyRole} <= had:
-        ended = [role.value for role in KeyRole if read.key_of(own.office, role) != own.keys.of(role)]
-        since = f", but replaced or revoked since: {', '.join(ended)}" if ended else ""
-        print(escape_controls(f"The keys of {own.office} are in it{since}."))
-        return Exit.HELD
-    print(escape_controls(f"The keys of {did_of(own.network, own.office)} on {card} are not in it."))
-    return Exit.NOT_HELD
+
+    office = office_card.office
+    tenures = consortium_file.history.tenures
+    recorded_keys = {tenure.key for role in KeyRole for tenure in tenures.get((office, role), ())}
+    card_keys = {role: office_card.keys.of(role) for role in KeyRole}
+    if office_card.network != consortium_file.network or not recorded_keys.issuperset(card_keys.values()):
+        print(escape_controls(f"The keys of {did_of(office_card.network, office)} on {card} are not in it."))
+        return Exit.NOT_HELD
+
+    outdated_roles = [role.value for role, key in card_keys.items() if consortium_file.key_of(office, role) != key]
+    remark = f", but replaced or revoked since: {', '.join(outdated_roles)}" if outdated_roles else ""
+    print(escape_controls(f"The keys of {office} are in it{remark}."))
+    return Exit.HELD
 
 
 @consortium.command
@@ -111,40 +122,46 @@ def resolve(
     height: Annotated[int | None, flag("--height", help="The block whose keys count; else now.", whole=True)] = None,
 ) -> Exit:
     """Print the DID document of an office as JSON, with the keys it had at a block."""
-    read = read_consortium(file)
-    named = parts_of(did)
-    at = read.epochs[-1] if height is None else height
-    found = resolve_did(read.history, named[1], at) if named is not None and named[0] == read.network else None
-    if found is None:
-        raise UsageError(f"'{did}' is no member of '{read.network}'; there are {', '.join(read.members)}")
-    print_json(msgspec.json.format(msgspec.json.encode(found), indent=2))
+    consortium_file = read_consortium(file)
+    did_parts = parts_of(did)
+    key_height = consortium_file.epochs[-1] if height is None else height
+
+    document = None
+    if did_parts is not None:
+        network, office = did_parts
+        if network == consortium_file.network:
+            document = resolve_did(consortium_file.history, office, key_height)
+    if document is None:
+        members = ", ".join(consortium_file.members)
+        raise UsageError(f"'{did}' is no member of '{consortium_file.network}'; there are {members}")
+    print_json(msgspec.json.format(msgspec.json.encode(document), indent=2))
     return Exit.HELD
 
 
 consortium.command(keys)
 
 
-def _write(path: Path, made: ConsortiumFile) -> None:
+def _write_file(path: Path, file: ConsortiumFile) -> None:
     try:
-        write_consortium(path, made)
+        write_consortium(path, file)
     except OSError as error:
         raise ComputerError(f"cannot write {path}: {error.strerror}") from error
 
 
-def _tell(told: ConsortiumFile) -> None:
-    print(escape_controls(f"network      {told.network}, epoch {told.epoch}"))
-    print(escape_controls(f"scenario     {told.scenario.name}, {told.scenario.consensus.model}"))
-    print(escape_controls(f"offices      {', '.join(told.members)}"))
-    for change in told.changes:
-        print(escape_controls(f"key          {_sentence(change)}"))
-    print(escape_controls(f"fingerprint  {told.fingerprint}   (the same at every office, or do not start)"))
+def _print_summary(file: ConsortiumFile) -> None:
+    print(escape_controls(f"network      {file.network}, epoch {file.epoch}"))
+    print(escape_controls(f"scenario     {file.scenario.name}, {file.scenario.consensus.model}"))
+    print(escape_controls(f"offices      {', '.join(file.members)}"))
+    for change in file.changes:
+        print(escape_controls(f"key          {_describe_key_change(change)}"))
+    print(escape_controls(f"fingerprint  {file.fingerprint}   (the same at every office, or do not start)"))
 
 
-def _sentence(renewal: Renewal) -> str:
+def _describe_key_change(renewal: Renewal) -> str:
     change = renewal.signed.change
-    what = f"{change.role.value} key of {change.office}"
+    subject = f"{change.role.value} key of {change.office}"
     if isinstance(change, RotateKey):
-        return f"{what}: another one after block {renewal.after}"
-    since = change.contested_after
-    contested = "" if since is None else f"; its entries after block {since} can be contested"
-    return f"{what}: none after block {renewal.after}{contested}"
+        return f"{subject}: another one after block {renewal.after}"
+    contested_after = change.contested_after
+    remark = "" if contested_after is None else f"; its entries after block {contested_after} can be contested"
+    return f"{subject}: none after block {renewal.after}{remark}"

@@ -1,4 +1,8 @@
-"""`ipchain contents`: deposits, reads, hands out, verifies and erases confidential texts at a running office."""
+"""`ipchain contents`: deposit, read, hand out, verify and erase confidential texts at a running office.
+
+A deposit stays with the office, and only its fingerprint goes on the ledger. Other confidential texts are stored
+on the ledger in encrypted form, and cannot be erased.
+"""
 
 import os
 import sys
@@ -64,7 +68,7 @@ Reference = Annotated[str, Parameter(help="The reference under which the text wa
 EnteredBy = Annotated[str | None, flag("--entered-by", help="The office that entered it, if another one.")]
 Out = Annotated[Path | None, flag("--out", "-o", help="Also write a file that proves the text to others.")]
 
-_UNREAD: Final = {
+_UNREADABLE_REASONS: Final = {
     "not-named": "{office} is not among the offices that may read it",
     "unreadable": "no key of {office} opens it",
     "not-as-committed": "it holds another text than its commitment says: a fault of {entered_by}",
@@ -77,7 +81,7 @@ _UNREAD: Final = {
     "behind": "{office} is catching up, cut off or in quarantine, and may have missed an erasure",
 }
 
-_SAID: Final[dict[Judgement, tuple[Exit, str]]] = {
+_VERIFICATION_RESULTS: Final[dict[Judgement, tuple[Exit, str]]] = {
     "as-entered": (Exit.HELD, "This is the text that {office} entered."),
     "another-text": (Exit.NOT_HELD, "This is NOT the text that {office} entered."),
     "not-signed": (Exit.NOT_HELD, "{office} did not sign this entry with any key that the consortium file has."),
@@ -101,12 +105,13 @@ def read(
     data: Data = None,
 ) -> Exit:
     """Print a confidential text that your office may read."""
-    reply = _read(office, data_of(office, folder, data), ContentsQuery(OfficeId(entered_by or office), reference))
+    query = ContentsQuery(OfficeId(entered_by or office), reference)
+    reply = _request_text(office, data_of(office, folder, data), query)
     if reply.disclosed is None:
         return Exit.NOT_HELD
     if out is not None:
-        _write(out, file_of(reply.disclosed))
-    print(escape_controls(f"{_whence(reply.disclosed)}:"))
+        _write_private_file(out, file_of(reply.disclosed))
+    print(escape_controls(f"{_describe_origin(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
         print(escape_controls(line))
     return Exit.HELD
@@ -136,32 +141,45 @@ def verify(
     if keep and office is None:
         raise UsageError("only an office can keep a text; write --office CODE")
     try:
-        shown = shown_in(file.read_bytes(), str(file))
+        disclosure = shown_in(file.read_bytes(), str(file))
     except OSError as error:
         raise ComputerError(f"{file} cannot be read: {error.strerror}") from error
-    found: Judgement
+
+    content = disclosure.entry.content
+    judgement: Judgement
     if consortium is not None:
-        found = judged(shown, read_consortium(consortium))
+        judgement = judged(disclosure, read_consortium(consortium))
     else:
         assert office is not None
-        place, content = data_of(office, folder, data), shown.entry.content
-        reason = _asked(office, place, ContentsCheck(shown, keep, code)).reason
+        data_folder = data_of(office, folder, data)
+        reason = _query_office(office, data_folder, ContentsCheck(disclosure, keep, code)).reason
         if reason == "wrong-code":
             print("The text is kept, but its access code is lost or damaged; repeat this with --code CODE.")
             return Exit.NOT_HELD
         if keep and not reason:
-            kept = _asked(office, place, ContentsQuery(content.office, content.reference))
-            if kept.deposit and kept.reason == "not-as-committed":
+            stored_copy = _query_office(office, data_folder, ContentsQuery(content.office, content.reference))
+            if stored_copy.deposit and stored_copy.reason == "not-as-committed":
                 raise ComputerError(f"{office} has not replaced its damaged copy: {OfficeOutdated()}")
         if reason in {"erased", "not-named"}:
-            print(escape_controls(f"The text fits, but is not kept: {_UNREAD[reason].format(office=office)}."))
+            explanation = _UNREADABLE_REASONS[reason].format(office=office)
+            print(escape_controls(f"The text fits, but is not kept: {explanation}."))
             return Exit.NOT_HELD
-        found = "as-entered" if not reason else "another-text" if reason == "another-text" else "no-contents"
-    result, said = _SAID[found]
-    print(escape_controls(said.format(office=shown.entry.content.office)))
-    if result is Exit.HELD:
-        print(escape_controls(f"{_whence(shown)}."))
-    return result
+        judgement = _judge_by_reason(reason)
+
+    exit_code, message = _VERIFICATION_RESULTS[judgement]
+    print(escape_controls(message.format(office=content.office)))
+    if exit_code is Exit.HELD:
+        print(escape_controls(f"{_describe_origin(disclosure)}."))
+    return exit_code
+
+
+def _judge_by_reason(reason: str) -> Judgement:
+    """Translate an office's reason for rejecting a disclosure. An empty reason means that the text is genuine."""
+    if not reason:
+        return "as-entered"
+    if reason == "another-text":
+        return "another-text"
+    return "no-contents"
 
 
 @contents.command
@@ -175,14 +193,14 @@ def restore(
 ) -> Exit:
     """Give a running office the deposits of a backup that it has lost, or that are damaged. Erased ones stay erased."""
 
-    async def offer(client: ControlClient) -> str:
+    async def send_deposits(client: ControlClient) -> str:
         with closing(SqliteDatabase(backup, read_only=True)) as database:
-            for key, held in packed_in(database):
-                await client.keep_contents(key, held)
+            for key, deposit_contents in packed_in(database):
+                await client.keep_contents(key, deposit_contents)
         return (await client.standing()).deposits
 
     try:
-        problem = _exchanged(office, data_of(office, folder, data), offer)
+        problem = _call_office(office, data_of(office, folder, data), send_deposits)
     except DatabaseFault as error:
         raise UsageError(f"{backup} is no file that 'ipchain node backup' made, or it is damaged ({error})") from None
     print(escape_controls(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
@@ -213,25 +231,30 @@ def deposit(
         raise UsageError(f"there is no kind of deposit '{kind}'; write one of {', '.join(DEPOSIT_KINDS)}")
     if bool(entry) == bool(by) or (entry and right):
         raise UsageError("write --by PARTY for a deposit of its own, or else an act such as register right=...")
+
     action: Action = action_of(entry[0], entry[1:]) if entry else Deposit(RightId(right), PartyId(by), kind)
-    text, place = _text_of(file, encoding), data_of(office, folder, data)
+    text = _text_of(file, encoding)
+    data_folder = data_of(office, folder, data)
     request = deposit_request(
-        action, _offices(to), text, code=code, release=_term(release), erase_after=_term(erase_after)
+        action, _parse_offices(to), text, code=code, release=_parse_term(release), erase_after=_parse_term(erase_after)
     )
     _check_is_new(out)
-    if not clauses.DEPOSITS.is_in(law := _exchanged(office, place, ControlClient.law).law):
-        raise UsageError(
-            f"the law {edition_of(law)} has no deposits; see 'ipchain node law {office}{data_option(office, place)}'"
-        )
-    if (result := enter(office, place, request, reference, has_option=False)) is not Exit.HELD:
-        return result
-    shown = _read(office, place, ContentsQuery(OfficeId(office), reference)).disclosed
-    if shown is None:
+    law = _call_office(office, data_folder, ControlClient.law).law
+    if not clauses.DEPOSITS.is_in(law):
+        law_command = f"ipchain node law {office}{data_option(office, data_folder)}"
+        raise UsageError(f"the law {edition_of(law)} has no deposits; see '{law_command}'")
+
+    exit_code = enter(office, data_folder, request, reference, has_option=False)
+    if exit_code is not Exit.HELD:
+        return exit_code
+
+    disclosure = _request_text(office, data_folder, ContentsQuery(OfficeId(office), reference)).disclosed
+    if disclosure is None:
         return Exit.NOT_HELD
-    if shown.opening.text != text:
+    if disclosure.opening.text != text:
         raise UsageError(f"'{reference}' names another text; choose another name")
     if out is not None:
-        _write(out, file_of(shown))
+        _write_private_file(out, file_of(disclosure))
     return Exit.HELD
 
 
@@ -249,15 +272,18 @@ def hand_out(
     data: Data = None,
 ) -> Exit:
     """Enter that other offices get a deposit, and write it into a file for them."""
-    place, readers = data_of(office, folder, data), _offices(to)
+    data_folder = data_of(office, folder, data)
+    readers = _parse_offices(to)
     _check_is_new(out)
-    reply = _read(office, place, ContentsQuery(OfficeId(entered_by or office), reference, code))
+    reply = _request_text(office, data_folder, ContentsQuery(OfficeId(entered_by or office), reference, code))
     if reply.disclosed is None:
         return Exit.NOT_HELD
-    held = _deposit_in(reply, office, reference)
-    if (result := enter(office, place, HandOut(held.right, *held.key, readers), has_option=False)) is Exit.HELD:
-        _write(out, file_of(reply.disclosed))
-    return result
+
+    record = _require_deposit(reply, office, reference)
+    exit_code = enter(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
+    if exit_code is Exit.HELD:
+        _write_private_file(out, file_of(reply.disclosed))
+    return exit_code
 
 
 @contents.command
@@ -271,9 +297,10 @@ def publish(
     data: Data = None,
 ) -> Exit:
     """Enter that a deposit of your office is open to everybody."""
-    place = data_of(office, folder, data)
-    held = _deposit_in(_asked(office, place, ContentsQuery(OfficeId(office), reference)), office, reference)
-    return enter(office, place, Publish(held.right, *held.key, PartyId(by)), has_option=False)
+    data_folder = data_of(office, folder, data)
+    reply = _query_office(office, data_folder, ContentsQuery(OfficeId(office), reference))
+    record = _require_deposit(reply, office, reference)
+    return enter(office, data_folder, Publish(record.right, *record.key, PartyId(by)), has_option=False)
 
 
 @contents.command
@@ -281,20 +308,23 @@ def erase(
     office: Running, reference: Reference, /, *, entered_by: EnteredBy = None, folder: Folder = None, data: Data = None
 ) -> Exit:
     """Make every office delete the text of a deposit and its salt. This cannot be undone."""
-    place = data_of(office, folder, data)
+    data_folder = data_of(office, folder, data)
     query = ContentsQuery(OfficeId(entered_by or office), reference)
-    held = _deposit_in(reply := _asked(office, place, query), office, reference)
-    is_done = reply.reason == "erased"
-    result = Exit.HELD if is_done else enter(office, place, Erase(held.right, *held.key), has_option=False)
-    if result is Exit.HELD:
-        held = _asked(office, place, query).deposit or held
-        had = "everybody" if held.published_on else ", ".join(held.holders)
-        print(f"Erased at {office}, and at every other office as soon as it has this block. Access before: {had}.")
-        print("Older backups and files written with --out still have the text.")
-    return result
+    reply = _query_office(office, data_folder, query)
+    record = _require_deposit(reply, office, reference)
+    if reply.reason != "erased":
+        exit_code = enter(office, data_folder, Erase(record.right, *record.key), has_option=False)
+        if exit_code is not Exit.HELD:
+            return exit_code
+
+    record = _query_office(office, data_folder, query).deposit or record
+    readers = "everybody" if record.published_on else ", ".join(record.holders)
+    print(f"Erased at {office}, and at every other office as soon as it has this block. Access before: {readers}.")
+    print("Older backups and files written with --out still have the text.")
+    return Exit.HELD
 
 
-def _deposit_in(reply: Answer, office: str, reference: str) -> Deposited:
+def _require_deposit(reply: Answer, office: str, reference: str) -> Deposited:
     if reply.deposit is not None:
         return reply.deposit
     if reply.reason in {"no-contents", "unknown-deposit"}:
@@ -303,20 +333,19 @@ def _deposit_in(reply: Answer, office: str, reference: str) -> Deposited:
 
 
 def _text_of(file: Path, encoding: str) -> str:
-    """The text is signed for good, so its encoding is never guessed."""
-    most_bytes = 4 * (MOST_TEXT_BYTES + 1)  # in UTF-32, with its mark
+    """Read the text to deposit; `-` is standard input. The encoding is never guessed: the text is signed for good."""
+    max_bytes = 4 * (MOST_TEXT_BYTES + 1)  # the longest text in UTF-32, with its byte order mark
     try:
         with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as source:
-            raw = source.read(most_bytes + 1)
+            raw = source.read(max_bytes + 1)
     except OSError as error:
         raise UsageError(f"{file} cannot be read: {error.strerror}") from error
+
     problem = f"{file} is no text of 1 to {MOST_TEXT_BYTES:,} bytes in UTF-8"
     try:
-        text = (
-            raw.decode(encoding_shown(raw) or encoding or "utf-8").removeprefix("\ufeff")
-            if len(raw) <= most_bytes
-            else ""
-        )
+        text = ""
+        if len(raw) <= max_bytes:
+            text = raw.decode(encoding_shown(raw) or encoding or "utf-8").removeprefix("\ufeff")
         if 0 < len(text.encode()) <= MOST_TEXT_BYTES and "\0" not in text:
             return text
     except LookupError:
@@ -326,11 +355,12 @@ def _text_of(file: Path, encoding: str) -> str:
     raise UsageError(f"{problem}; for any other file, deposit the line that 'sha256sum' prints")
 
 
-def _offices(codes: str) -> tuple[OfficeId, ...]:
-    return tuple(dict.fromkeys(office_code(one.strip()) for one in codes.split(",") if one.strip()))
+def _parse_offices(codes: str) -> tuple[OfficeId, ...]:
+    stripped_codes = (code.strip() for code in codes.split(","))
+    return tuple(dict.fromkeys(office_code(code) for code in stripped_codes if code))
 
 
-def _term(text: str) -> Term | None:
+def _parse_term(text: str) -> Term | None:
     term = legal_term(text) if text else None
     if isinstance(term, InvalidValue):
         raise mistyped(term)
@@ -338,51 +368,56 @@ def _term(text: str) -> Term | None:
 
 
 def _check_is_new(out: Path | None) -> None:
-    """Fail before anything is entered."""
+    """Raise UsageError unless `out` can be a new file. Call this before anything is entered on the ledger."""
     if out is not None and (out.exists() or not out.absolute().parent.is_dir()):
         raise UsageError(f"{out} is already there, or its folder is not; choose another file")
 
 
-def _read(office: str, data: Path, query: ContentsQuery) -> Answer:
-    """Ask for a text, and say why if the office does not give it."""
-    reply = _asked(office, data, query)
-    if reply.disclosed is None:
-        at = data_option(office, data)
-        why = _UNREAD["damaged" if reply.deposit and reply.reason == "not-as-committed" else reply.reason].format(
-            office=office,
-            entered_by=query.entered_by,
-            reference=query.reference,
-            at=at,
-            repair=repair_advice(office, at),
-        )
-        print(escape_controls(f"This text cannot be read: {why}."))
+def _request_text(office: str, data_folder: Path, query: ContentsQuery) -> Answer:
+    """Ask the office for a text, and print the reason if it does not disclose it."""
+    reply = _query_office(office, data_folder, query)
+    if reply.disclosed is not None:
+        return reply
+
+    folder_option = data_option(office, data_folder)
+    is_damaged = reply.deposit and reply.reason == "not-as-committed"
+    explanation = _UNREADABLE_REASONS["damaged" if is_damaged else reply.reason].format(
+        office=office,
+        entered_by=query.entered_by,
+        reference=query.reference,
+        at=folder_option,
+        repair=repair_advice(office, folder_option),
+    )
+    print(escape_controls(f"This text cannot be read: {explanation}."))
     return reply
 
 
-def _asked(office: str, data: Path, question: Question) -> Answer:
-    return _exchanged(office, data, lambda window: window.ask(question))
+def _query_office(office: str, data_folder: Path, question: Question) -> Answer:
+    return _call_office(office, data_folder, lambda client: client.ask(question))
 
 
-def _exchanged(office: str, data: Path, exchange: Callable[[ControlClient], Awaitable[Reply]]) -> Reply:
-    """Query the office on its control socket."""
+def _call_office(office: str, data_folder: Path, exchange: Callable[[ControlClient], Awaitable[Reply]]) -> Reply:
+    """Connect to the office's control socket, and return the result of `exchange`."""
 
-    async def ask() -> Reply:
-        async with connect_when_ready(data) as window:
-            return await exchange(window)
+    async def connect_and_exchange() -> Reply:
+        async with connect_when_ready(data_folder) as client:
+            return await exchange(client)
 
-    return answered(office, ask())
+    return answered(office, connect_and_exchange())
 
 
-def _whence(shown: Disclosure) -> str:
-    content, letter = shown.entry.content, confidential_contents_of(shown.entry)
-    assert letter is not None, content.reference
+def _describe_origin(disclosure: Disclosure) -> str:
+    content = disclosure.entry.content
+    confidential = confidential_contents_of(disclosure.entry)
+    assert confidential is not None, content.reference
+
     day = date.fromordinal(content.legal_date).isoformat() if is_ordinal(content.legal_date) else "an impossible day"
-    keeper = (content.office,) if isinstance(letter.contents, Fingerprint) else ()
-    readers = ", ".join(dict.fromkeys((*keeper, *letter.contents.readers)))
+    depositary = (content.office,) if isinstance(confidential.contents, Fingerprint) else ()
+    readers = ", ".join(dict.fromkeys((*depositary, *confidential.contents.readers)))
     return f"Entered by {content.office} on {day} under '{content.reference}', for {readers}"
 
 
-def _write(path: Path, content: bytes) -> None:
+def _write_private_file(path: Path, content: bytes) -> None:
     """Create a new file with mode 0600."""
     try:
         descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)

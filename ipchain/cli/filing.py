@@ -1,9 +1,9 @@
-"""`ipchain node file`: submits an action to a running office and reports the outcome.
+"""`ipchain node file`: submit an action to a running office and report the outcome.
 
 An action is typed with the ledger's names (`rights.actions`): `register right=mark-1 kind=trade-mark owner=ann`.
-Words are checked first, as in a scenario file, because even a refused entry stays on the ledger.
+Its values are validated first, as in a scenario file, because even a refused entry stays on the ledger.
 
-Not here: whether the law allows it (`rights`); votes, keys and confidential texts.
+The rules in `rights` decide whether the law allows it. Votes, keys and confidential texts have their own commands.
 """
 
 import asyncio
@@ -65,25 +65,27 @@ from ipchain.trace import AdmissionRefused, EntryExecuted
 
 
 def action_of(act: str, details: tuple[str, ...]) -> Action:
-    """Parse an action; an absent field is empty. Raises UsageError with what to write."""
+    """Parse an action from its verb and its KEY=VALUE fields. An omitted field is empty. Raises UsageError."""
     if act in DEPOSIT_VERBS:
         raise UsageError(f"'{act}' is about a text; write: ipchain contents {act} --help")
-    known = fields_of(_one_of("act", VERBS, act))
+
+    field_types = fields_of(_require_one_of("act", VERBS, act))
     fields: dict[str, Any] = {}
     for detail in details:
-        key, is_one, text = detail.partition("=")
-        if not is_one or key not in known:
-            raise UsageError(f"'{detail}' is no field of '{act}'; write KEY=VALUE with one of {', '.join(known)}")
+        key, equals_sign, text = detail.partition("=")
+        if not equals_sign or key not in field_types:
+            raise UsageError(f"'{detail}' is no field of '{act}'; write KEY=VALUE with one of {', '.join(field_types)}")
         if key in fields:
             raise UsageError(f"'{key}' is given twice; write it once")
-        fields[key] = _value(key, known[key], text)
+        fields[key] = _parse_field(key, field_types[key], text)
+
     for key in ("right", *ACTS[act].required):
         if fields.get(key) in {None, "", ()}:
             raise UsageError(f"'{act}' needs '{key}'; write {key}=...")
     if fields.get("accept") is False:
         if not fields.get("reason"):
             raise UsageError("a refusal needs 'reason'; write for example reason=kind-not-kept")
-        _one_of("reason", OF_REGISTERS, fields["reason"])
+        _require_one_of("reason", OF_REGISTERS, fields["reason"])
     if fields.get("field") and not fields.get("value"):
         raise UsageError("a correction of a field needs 'value'; write value=...")
     if act == "pay" and bool(fields.get("amount")) != bool(fields.get("currency")):
@@ -91,123 +93,136 @@ def action_of(act: str, details: tuple[str, ...]) -> Action:
     return action_with(act, fields)
 
 
-def _value(key: str, kind: Any, text: str) -> Any:
-    read, wanted = _BY_NAME.get(key) or _READ[kind]
+def _parse_field(key: str, field_type: Any, text: str) -> Any:
+    parse, expected_form = _PARSERS_BY_FIELD.get(key) or _PARSERS_BY_TYPE[field_type]
     try:
-        text.encode()
-        return read(text.strip())
+        text.encode()  # raises a ValueError if the argument was not valid Unicode
+        return parse(text.strip())
     except (KeyError, ValueError, ZeroDivisionError):
-        raise UsageError(f"'{key}={text}' cannot be read; write {wanted}") from None
+        raise UsageError(f"'{key}={text}' cannot be read; write {expected_form}") from None
 
 
-def _parts(text: str) -> tuple[str, ...]:
-    parts = tuple(one.strip() for one in text.split(",") if one.strip())
+def _parse_list(text: str) -> tuple[str, ...]:
+    parts = tuple(part.strip() for part in text.split(",") if part.strip())
     if len(set(parts)) < len(parts):
         raise ValueError("one of them stands there twice")
     return parts
 
 
-def _number(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and len(text) <= _MOST_DIGITS):
+def _parse_number(text: str) -> int:
+    if not (text.isascii() and text.isdigit() and len(text) <= _MAX_DIGITS):
         raise ValueError("no plain number")
     return int(text)
 
 
-def _share(text: str) -> Fraction:
+def _parse_share(text: str) -> Fraction:
     numerator, _, denominator = text.partition("/")
-    part = Fraction(_number(numerator), _number(denominator or "1"))
-    if not 0 < part <= 1:
+    fraction = Fraction(_parse_number(numerator), _parse_number(denominator or "1"))
+    if not 0 < fraction <= 1:
         raise ValueError("no part of the whole")
-    return part
+    return fraction
 
 
-def _one_of(noun: str, known: Collection[str], text: str) -> str:
-    if text not in known:
-        hint = f"did you mean '{meant}'? If not, " if (meant := nearest(text, known)) else ""
-        raise UsageError(f"there is no {noun} '{truncate(text)}'; {hint}write one of {', '.join(known)}")
-    return text
+def _require_one_of(noun: str, choices: Collection[str], text: str) -> str:
+    if text in choices:
+        return text
+    suggestion = nearest(text, choices)
+    hint = f"did you mean '{suggestion}'? If not, " if suggestion else ""
+    raise UsageError(f"there is no {noun} '{truncate(text)}'; {hint}write one of {', '.join(choices)}")
 
 
-def _nice_classes(text: str) -> tuple[int, ...]:
-    classes = tuple(map(_number, _parts(text)))
+def _parse_nice_classes(text: str) -> tuple[int, ...]:
+    classes = tuple(map(_parse_number, _parse_list(text)))
     if len(set(classes)) < len(classes):
         raise ValueError("a class is repeated")
     for number in classes:
-        if isinstance(checked := nice_class(str(number)), InvalidValue):
-            raise mistyped(checked)
+        parsed_class = nice_class(str(number))
+        if isinstance(parsed_class, InvalidValue):
+            raise mistyped(parsed_class)
     return classes
 
 
-def _duties(text: str) -> tuple[tuple[OfficeId, str], ...]:
-    pairs = (one.partition(":") for one in _parts(text))
-    return tuple((office_code(office), _one_of("fee", FEES, name)) for office, _, name in pairs)
+def _parse_duties(text: str) -> tuple[tuple[OfficeId, str], ...]:
+    pairs = (pair.partition(":") for pair in _parse_list(text))
+    return tuple((office_code(office), _require_one_of("fee", FEES, name)) for office, _, name in pairs)
 
 
-def _awaits(text: str) -> Awaits:
-    pairs = (one.partition(":") for one in _parts(text))
-    return tuple((office_code(office), _one_of("entry", (ADVERTISE, GRANT), verb)) for office, _, verb in pairs)
+def _parse_awaited_entries(text: str) -> Awaits:
+    pairs = (pair.partition(":") for pair in _parse_list(text))
+    return tuple((office_code(office), _require_one_of("entry", (ADVERTISE, GRANT), verb)) for office, _, verb in pairs)
 
 
-def _homes(text: str) -> Homes:
-    pairs = (one.partition(":") for one in _parts(text))
+def _parse_home_states(text: str) -> Homes:
+    pairs = (pair.partition(":") for pair in _parse_list(text))
     return tuple((PartyId(party), office_code(home)) for party, _, home in pairs)
 
 
-def _royalty(text: str) -> RoyaltyTerms:
-    written, _, period = text.partition("/")
-    amount, every = money(written), legal_term(period)
+def _parse_royalty(text: str) -> RoyaltyTerms:
+    amount_text, _, period_text = text.partition("/")
+    amount = money(amount_text)
+    period = legal_term(period_text)
     if isinstance(amount, InvalidValue):
         raise mistyped(amount)
-    if isinstance(every, InvalidValue):
-        raise mistyped(every)
-    return Royalty(amount, every).terms
+    if isinstance(period, InvalidValue):
+        raise mistyped(period)
+    return Royalty(amount, period).terms
 
 
-def _digest(text: str) -> str:
+def _parse_digest(text: str) -> str:
     if len(bytes.fromhex(text)) not in {0, len(digest(b""))}:
         raise ValueError("no digest")
     return text.lower()
 
 
 def _check_registers(action: Action | DepositRequest, registers: Collection[OfficeId]) -> None:
-    """Refuse a valid code of an office that is not in this network. An older node does not name its registers."""
-    named = (
-        action.to if isinstance(action, Extend | HandOut) else action.territory if isinstance(action, License) else ()
-    )
-    named = action.readers if isinstance(action, DepositRequest) else named
-    for office in named:
+    """Refuse an action that names an office outside this network. An older node reports no `registers`."""
+    for office in _list_named_offices(action):
         if registers and office not in registers:
             raise UsageError(f"{office} is not in this network; write one of {', '.join(sorted(registers))}")
 
 
-_MOST_DIGITS: Final = 15
-_TEXT: Final[tuple[Callable[[str], Any], str]] = (str, "a text")
-_BY_NAME: Final[Mapping[str, tuple[Callable[[str], Any], str]]] = {
-    "share": (_share, "a part of the whole: 1/2"),
-    "kind": (partial(_one_of, "kind of right", [kind.value for kind in Kind]), "a kind of right"),
-    "field": (lambda text: text and _one_of("correctable field", ["words"], text), "words"),
-    "entry": (_digest, "the 64 hexadecimal digits of an entry's digest"),
+def _list_named_offices(action: Action | DepositRequest) -> Collection[OfficeId]:
+    if isinstance(action, DepositRequest):
+        return action.readers
+    if isinstance(action, Extend | HandOut):
+        return action.to
+    if isinstance(action, License):
+        return action.territory
+    return ()
+
+
+_MAX_DIGITS: Final = 15
+
+_FieldParser = tuple[Callable[[str], Any], str]
+"""A function that parses a field, and the expected form for its error message."""
+
+_TEXT_PARSER: Final[_FieldParser] = (str, "a text")
+_PARSERS_BY_FIELD: Final[Mapping[str, _FieldParser]] = {
+    "share": (_parse_share, "a part of the whole: 1/2"),
+    "kind": (partial(_require_one_of, "kind of right", [kind.value for kind in Kind]), "a kind of right"),
+    "field": (lambda text: text and _require_one_of("correctable field", ["words"], text), "words"),
+    "entry": (_parse_digest, "the 64 hexadecimal digits of an entry's digest"),
     **dict.fromkeys(("signed_on", "day"), (lambda text: date.fromisoformat(text).toordinal(), "a day: 2026-03-02")),
-    "ground": (partial(_one_of, "ground", GROUNDS), "a ground"),
-    "duty": (partial(_one_of, "duty", (*FEES, ROYALTY)), "a duty"),
-    "duties": (_duties, "offices and fees with commas, each once: DE:annual-fee"),
-    "awaits": (_awaits, "offices with advertise or grant, such as EM:advertise,US:grant"),
-    "homes": (_homes, "parties with the code of their state, such as birch:VE"),
-    "royalty": (_royalty, "an amount and its period: '1000 USD / 3 months'"),
-    "currency": (partial(_one_of, "currency", CURRENCIES), "a currency"),
+    "ground": (partial(_require_one_of, "ground", GROUNDS), "a ground"),
+    "duty": (partial(_require_one_of, "duty", (*FEES, ROYALTY)), "a duty"),
+    "duties": (_parse_duties, "offices and fees with commas, each once: DE:annual-fee"),
+    "awaits": (_parse_awaited_entries, "offices with advertise or grant, such as EM:advertise,US:grant"),
+    "homes": (_parse_home_states, "parties with the code of their state, such as birch:VE"),
+    "royalty": (_parse_royalty, "an amount and its period: '1000 USD / 3 months'"),
+    "currency": (partial(_require_one_of, "currency", CURRENCIES), "a currency"),
 }
-_READ: Final[Mapping[Any, tuple[Callable[[str], Any], str]]] = {
-    str: _TEXT,
-    RightId: _TEXT,
-    PartyId: _TEXT,
-    int: (_number, "a whole number"),
+_PARSERS_BY_TYPE: Final[Mapping[Any, _FieldParser]] = {
+    str: _TEXT_PARSER,
+    RightId: _TEXT_PARSER,
+    PartyId: _TEXT_PARSER,
+    int: (_parse_number, "a whole number"),
     bool: ({"yes": True, "no": False}.__getitem__, "yes or no"),
-    tuple[int, ...]: (_nice_classes, "whole numbers with commas, each once: 9,35"),
+    tuple[int, ...]: (_parse_nice_classes, "whole numbers with commas, each once: 9,35"),
     **dict.fromkeys(
-        (tuple[str, ...], tuple[PartyId, ...], tuple[RightId, ...]), (_parts, "words with commas, each once")
+        (tuple[str, ...], tuple[PartyId, ...], tuple[RightId, ...]), (_parse_list, "words with commas, each once")
     ),
     tuple[OfficeId, ...]: (
-        lambda text: tuple(map(office_code, _parts(text))),
+        lambda text: tuple(map(office_code, _parse_list(text))),
         "codes of offices with commas, each once: EM,AU",
     ),
 }
@@ -237,7 +252,7 @@ def file(
 
 def enter(
     office: str,
-    place: Path,
+    data_folder: Path,
     action: Action | DepositRequest,
     reference: str | None = None,
     on: date | None = None,
@@ -247,78 +262,82 @@ def enter(
 ) -> Exit:
     """Submit a request to the office with this data folder, and print the outcome.
 
-    `has_option`: the command takes `--reference`. One that does not must be harmless to repeat.
+    `on` is the requested legal date. `has_option` says whether the calling command has a `--reference` option. A
+    command without one must be harmless to repeat.
     """
     if reference is not None and not reference.isprintable():
         raise UsageError("a reference is plain text in one line")
-    name = reference or f"filed/{datetime.now(UTC):%Y-%m-%dT%H:%M:%S.%f}"
-
-    outcome = _Outcome(office, name, has_option=has_option)
+    entry_reference = reference or f"filed/{datetime.now(UTC):%Y-%m-%dT%H:%M:%S.%f}"
+    watcher = _EntryWatcher(office, entry_reference, has_option=has_option)
 
     async def exchange() -> Exit:
-        async with connect_when_ready(place, outcome) as client:
-            _check_registers(action, (await check_office(client, office, place)).registers)
-            day = on or datetime.now(UTC).date()
-            result = await _entered(client, office, place, action, day, outcome)
+        async with connect_when_ready(data_folder, watcher) as client:
+            status = await check_office(client, office, data_folder)
+            _check_registers(action, status.registers)
+            requested_day = on or datetime.now(UTC).date()
+            result = await _submit_and_wait(client, office, data_folder, action, requested_day, watcher)
             if result.block:
-                result = result._replace(on=await _read_counted_day(client, name))
+                result = result._replace(on=await _read_counted_day(client, entry_reference))
+
         if json:
-            shown = {"message": " ".join(result.message), "block": result.block or None}
-            print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
+            formatted_fields = {"message": " ".join(result.message), "block": result.block or None}
+            print_json(msgspec.json.encode({"reference": entry_reference, **result._asdict(), **formatted_fields}))
         else:
             print(*map(escape_controls, result.message), sep="\n")
-            is_unexpected = result.on not in {None, day}
-            if result.block and (on is not None or is_unexpected):
-                print(_describe_day(office, day, result.on))
-        return _EXITS[result.state]
+            is_other_day = result.on not in {None, requested_day}
+            if result.block and (on is not None or is_other_day):
+                print(_describe_day(office, requested_day, result.on))
+        return _EXIT_CODES[result.state]
 
     try:
         return answered(office, exchange())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {outcome.again}") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {watcher.retry_advice}") from None
     except KeyboardInterrupt:
-        print(escape_controls(f"{office} may have stored it. {outcome.again}"), file=sys.stderr if json else None)
+        message = f"{office} may have stored it. {watcher.retry_advice}"
+        print(escape_controls(message), file=sys.stderr if json else None)
         raise
 
 
-_REFUSED: Final[Mapping[str, str]] = {
+_ADMISSION_REFUSALS: Final[Mapping[str, str]] = {
     "too-long": "it is longer than a message between offices; 32 KiB are the most",
     "no-key": "it does not hold the key with which it would have to sign",
     "mempool-full": "too many entries are waiting; try again later",
 }
 
 
-class _Outcome:
-    """Collects the office's events about one entry."""
+class _EntryWatcher:
+    """Watches the office's notifications for the outcome of one entry."""
 
     def __init__(self, office: str, reference: str, *, has_option: bool = True) -> None:
         self._office = office
-        self.again = (
+        self.retry_advice = (
             f"Nothing is entered twice if you give the same command again with --reference {shlex.quote(reference)}"
             if has_option
             else "It does no harm to give the same command again."
         )
         self.reference: Final = reference
-        self.executed: EntryExecuted | None = None
-        self.refused = ""
-        self.is_known = asyncio.Event()
+        self.execution: EntryExecuted | None = None
+        self.admission_refusal = ""
+        self.is_executed = asyncio.Event()
 
     def __call__(self, notification: Happened | Spoke | Heard) -> None:
         """Handle one notification."""
         event = unpacked(notification.event) if isinstance(notification, Happened) else None
         if isinstance(event, EntryExecuted) and (event.signer, event.reference) == (self._office, self.reference):
             if event.reason in {NUMBER_USED, REFERENCE_USED, *KEY_FAULTS} or event.outcome == "repeated":
-                return  # not its result: the office signs it again, or it was executed before
-            self.executed = event
-            self.is_known.set()
+                return  # not the entry's outcome: the office signs it again, or it was executed before
+            self.execution = event
+            self.is_executed.set()
         elif isinstance(event, AdmissionRefused):
-            self.refused = event.reason
+            self.admission_refusal = event.reason
 
 
 class _Result(NamedTuple):
-    """What became of a request, in a word and in lines of text. `is_new` is False for a repeated reference.
+    """The outcome of a request. The field names are the keys of the JSON output.
 
-    `on` is the legal date that counted; None if the entry is in no block, or the office does not report it.
+    `state` is "final", "refused" or "pending". `is_new` is False for a repeated reference. `on` is the legal date that
+    counted; None if the entry is in no block, or the office does not report it.
     """
 
     state: str
@@ -329,45 +348,57 @@ class _Result(NamedTuple):
     on: date | None = None
 
 
-_EXITS: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.NOT_TESTED}
+_EXIT_CODES: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.NOT_TESTED}
 
 
-async def _entered(
-    client: ControlClient, office: str, place: Path, action: Action | DepositRequest, on: date, outcome: _Outcome
+async def _submit_and_wait(
+    client: ControlClient,
+    office: str,
+    data_folder: Path,
+    action: Action | DepositRequest,
+    on: date,
+    watcher: _EntryWatcher,
 ) -> _Result:
+    """Submit the request, and wait until it is executed, the office stops, or the timeout expires."""
+    reference = watcher.reference
     try:
         async with asyncio.timeout(TIMEOUT_S):
             await client.follow()
-            taken = await client.hand_in(on, outcome.reference, action)
+            receipt = await client.hand_in(on, reference, action)
     except OfficeGone:
         problem = f"{office} ended before it answered, and may have stored it. Start it."
-        raise ComputerError(f"{problem} {outcome.again}") from None
-    name = outcome.reference
-    other = f"{office} has another request under the reference '{name}', so this one is not entered."
-    conflict = _Result("refused", (other, "Use another reference."), REFERENCE_USED, is_new=False)
-    if taken.is_other:
+        raise ComputerError(f"{problem} {watcher.retry_advice}") from None
+
+    conflict_message = f"{office} has another request under the reference '{reference}', so this one is not entered."
+    conflict = _Result("refused", (conflict_message, "Use another reference."), REFERENCE_USED, is_new=False)
+    is_new = not receipt.was_in
+    if receipt.is_other:
         return conflict
-    if taken.was_in and taken.refusal:
-        said = f"'{name}' was refused before: {_why(taken.refusal)} Use another reference to try again."
-        return _Result("refused", (said,), taken.refusal, taken.height, is_new=False)
-    if not taken.is_in:
-        reason = taken.refusal or outcome.refused
-        return _Result("refused", (f"{office} refused it: {_REFUSED.get(reason, reason)}",), reason)
-    lines = (f"{office} already has the reference '{name}': nothing new is entered.",) if taken.was_in else ()
-    if taken.was_in and not taken.is_pending:
-        return _Result("final", (*lines, "The first entry is final."), "", taken.height, is_new=False)
-    await until_set_or_gone(client, outcome.is_known, TIMEOUT_S)
-    done, is_new = outcome.executed, not taken.was_in
-    if done is None and client.gone.is_set():
-        said = f"{office} stored it, then stopped. Start it, and it continues with '{name}'."
-        return _Result("pending", (*lines, said), is_new=is_new)
-    if done is None:
-        said = f"{office} has stored it and keeps sending it to the others; it is not final yet."
-        return _Result("pending", (*lines, said, f"See who is up with {status_advice(place)}."), is_new=is_new)
-    if not is_entry_of(action, done.body):  # a copy of the office was first
+    if not is_new and receipt.refusal:
+        explanation = _describe_reason(receipt.refusal)
+        message = f"'{reference}' was refused before: {explanation} Use another reference to try again."
+        return _Result("refused", (message,), receipt.refusal, receipt.height, is_new=False)
+    if not receipt.is_in:
+        reason = receipt.refusal or watcher.admission_refusal
+        return _Result("refused", (f"{office} refused it: {_ADMISSION_REFUSALS.get(reason, reason)}",), reason)
+
+    lines = () if is_new else (f"{office} already has the reference '{reference}': nothing new is entered.",)
+    if not is_new and not receipt.is_pending:
+        return _Result("final", (*lines, "The first entry is final."), "", receipt.height, is_new=False)
+
+    await until_set_or_gone(client, watcher.is_executed, TIMEOUT_S)
+    execution = watcher.execution
+    if execution is None and client.gone.is_set():
+        message = f"{office} stored it, then stopped. Start it, and it continues with '{reference}'."
+        return _Result("pending", (*lines, message), is_new=is_new)
+    if execution is None:
+        message = f"{office} has stored it and keeps sending it to the others; it is not final yet."
+        return _Result("pending", (*lines, message, f"See who is up with {status_advice(data_folder)}."), is_new=is_new)
+    if not is_entry_of(action, execution.body):  # a copy of this office used the reference first
         return conflict
-    state = "refused" if done.outcome == "refused" else "final"
-    return _Result(state, (*lines, _told(office, done)), done.reason, done.height, is_new)
+
+    state = "refused" if execution.outcome == "refused" else "final"
+    return _Result(state, (*lines, _describe_execution(office, execution)), execution.reason, execution.height, is_new)
 
 
 async def _read_counted_day(client: ControlClient, reference: str) -> date | None:
@@ -375,8 +406,8 @@ async def _read_counted_day(client: ControlClient, reference: str) -> date | Non
     # The entry is decided, so a failure here must not hide its outcome.
     with suppress(IpchainError, TimeoutError):
         async with asyncio.timeout(TIMEOUT_S):
-            listed = await client.read_filing(reference)
-        return listed.counted_on if listed else None
+            entry = await client.read_filing(reference)
+        return entry.counted_on if entry else None
     return None
 
 
@@ -388,15 +419,17 @@ def _describe_day(office: str, requested: date, counted: date | None) -> str:
     return f"The legal date that counted is {counted}, not {requested}."
 
 
-def _told(office: str, done: EntryExecuted) -> str:
-    if done.outcome == "refused":
-        return f"refused in block {done.height}: {_why(done.reason)}"
-    if done.verb in DEPOSIT_VERBS:
-        return f"final in block {done.height}"
-    owners = f"; owned by {', '.join(share(*owner) for owner in done.owners)}" if done.owners else ""
-    remark = f". {_why(done.reason)}" if done.reason else ""
-    return f"final in block {done.height}: {done.right} is {done.status_after or 'known'} at {office}{owners}{remark}"
+def _describe_execution(office: str, execution: EntryExecuted) -> str:
+    if execution.outcome == "refused":
+        return f"refused in block {execution.height}: {_describe_reason(execution.reason)}"
+    if execution.verb in DEPOSIT_VERBS:
+        return f"final in block {execution.height}"
+
+    status = execution.status_after or "known"
+    owners = f"; owned by {', '.join(share(*owner) for owner in execution.owners)}" if execution.owners else ""
+    remark = f". {_describe_reason(execution.reason)}" if execution.reason else ""
+    return f"final in block {execution.height}: {execution.right} is {status} at {office}{owners}{remark}"
 
 
-def _why(reason: str) -> str:
+def _describe_reason(reason: str) -> str:
     return f"{OF_REGISTERS.get(reason, reason)} ({reason})"

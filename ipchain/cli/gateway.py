@@ -1,4 +1,4 @@
-"""`ipchain gateway`: HTTP and JSON in front of one running office."""
+"""`ipchain gateway`: serve the HTTP and JSON API of one running office."""
 
 import socket
 from importlib.util import find_spec
@@ -39,16 +39,18 @@ def gateway(
         raise UsageError(f"there is no port {port}; name one from 1 to 65535, or 0 for a free one")
     if rate < 1:
         raise UsageError("--rate is the number of requests in a second; write 1 or more")
+
     link = OfficeLink(office_code(office), data_of(office, folder, data))
-    home = folder or data or link.data.parent
-    if not names_a_folder(home):
-        raise UsageError(f"there is no folder {home}; name the folder of {office} with --folder")
-    token_file = token_file or home / TOKEN
+    office_folder = folder or data or link.data.parent
+    if not names_a_folder(office_folder):
+        raise UsageError(f"there is no folder {office_folder}; name the folder of {office} with --folder")
+    token_file = token_file or office_folder / TOKEN
     token = token_in(token_file)
-    with _listening(listen, port) as listening:
-        address = publish_address(home, listening)
+
+    with _open_listener(listen, port) as listener:
+        address = publish_address(office_folder, listener)
         print(escape_controls(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
-        serve(link, listening, token, rate)
+        serve(link, listener, token, rate)
     return Exit.HELD
 
 
@@ -58,11 +60,12 @@ def require_extra() -> None:
         raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
 
 
-def _listening(address: str, port: int) -> socket.socket:
+def _open_listener(address: str, port: int) -> socket.socket:
+    family = socket.AF_INET6 if ":" in address else socket.AF_INET
     try:
-        listening = socket.create_server((address, port), family=socket.AF_INET6 if ":" in address else socket.AF_INET)
+        listener = socket.create_server((address, port), family=family)
     except (OSError, TypeError) as error:
         remedy = "name a free --port, and an address of this computer with --listen"
         raise ComputerError(f"cannot listen on port {port} of {address}: {error}; {remedy}") from error
-    listening.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # its connections inherit this
-    return listening
+    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # its connections inherit this
+    return listener

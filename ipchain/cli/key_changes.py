@@ -1,7 +1,7 @@
-"""`ipchain node rotate`, `revoke`, `agree` and `enter`: replace and revoke keys.
+"""`ipchain node rotate`, `revoke`, `agree` and `enter`: replace and revoke an office's keys.
 
-A command writes the signed change to a file, which `ipchain consortium renew` applies. With `--at-window` a running
-office enters it on the ledger instead; for consensus keys only under protocols with signed votes.
+A command writes the signed change to a file, which `ipchain consortium renew` applies. With `--at-window`, a running
+office enters it on the ledger instead. For consensus keys, that works only under protocols with signed votes.
 
 An interruption loses nothing: the new key is on disk before it is announced, and the office stores the entry.
 """
@@ -50,12 +50,12 @@ Reply = TypeVar("Reply")
 
 
 def key_at(data: Path, office: OfficeId, role: KeyRole) -> bytes:
-    """The newest key of an office, by the ledger of the one that runs in this folder."""
+    """Fetch an office's newest public key from the ledger of the office that runs in the folder `data`."""
 
-    async def ask(client: ControlClient, _told: "Outcome") -> bytes:
+    async def fetch_key(client: ControlClient, _watcher: "Outcome") -> bytes:
         return (await client.key_of(office, role)).key
 
-    return _at(data, ask)
+    return _call_office(data, fetch_key)
 
 
 def rotate_at(
@@ -68,53 +68,73 @@ def rotate_at(
     cost: Cost,
     recovery: Path | None,
 ) -> Exit:
-    """Make a new key, let the office hold it, and enter the change."""
-    old = key_at(data, office, role)
+    """Create a new key, hand it to the office that runs in the folder `data`, and enter the change on the ledger.
+
+    The old key authorises the change, or the recovery key if `recovery` names its folder. A `passphrase` of None
+    means test keys.
+    """
+    old_key = key_at(data, office, role)
     test_keys = passphrase is None
     if recovery is None:
-        agreeing = open_event_key(folder, network, office, old, passphrase, test_keys=test_keys, role=role)
+        authorising_key = open_event_key(folder, network, office, old_key, passphrase, test_keys=test_keys, role=role)
     else:
-        agreeing = recovery_key(data, network, office, recovery, passphrase, test_keys=test_keys)
-        _check_folder(folder, network, office, role, passphrase)
-    new = new_event_key(folder, network, office, passphrase, cost, role)
-    change = RotateKey(office, role, old, public_half(new))
-    by_new, agreed = (signature_of(change, network, office, key) for key in (new, agreeing))
-    signed = SignedChange(change, by_old=agreed, by_new=by_new)
-    if recovery is not None:
-        signed = SignedChange(change, by_new=by_new, by_recovery=agreed)
+        authorising_key = recovery_key(data, network, office, recovery, passphrase, test_keys=test_keys)
+        _check_key_folder(folder, network, office, role, passphrase)
 
-    async def hand_over(client: ControlClient, outcome: Outcome) -> Exit:
+    new_key = new_event_key(folder, network, office, passphrase, cost, role)
+    change = RotateKey(office, role, old_key, public_half(new_key))
+    signed = _sign_rotation(change, network, new_key, authorising_key, is_recovery=recovery is not None)
+    recovers_consensus_key = role is KeyRole.CONSENSUS and recovery is not None
+
+    async def hand_over(client: ControlClient, watcher: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
             print(escape_controls(f"the new recovery key lies in {folder}; keep it offline"))
-        elif (status := await client.standing()).office == office:
-            if role is KeyRole.CONSENSUS and recovery is not None and status.may_vote:
-                remember_store(folder, data, StoreIdentity(network, office, change.new))
-            await client.take_key(new, role)
         else:
-            print(escape_controls(f"{office} holds the new key from its next start on"))
-        entered = await _enter(client, outcome, data, network, signed)
-        if role is KeyRole.CONSENSUS and recovery is not None and outcome.ended.is_set():
-            note_entered(folder, public_half(new))
-        return entered
+            status = await client.standing()
+            if status.office == office:
+                if recovers_consensus_key and status.may_vote:
+                    remember_store(folder, data, StoreIdentity(network, office, change.new))
+                await client.take_key(new_key, role)
+            else:
+                print(escape_controls(f"{office} holds the new key from its next start on"))
 
-    return _at(data, hand_over)
+        exit_code = await _submit_and_wait(client, watcher, data, network, signed)
+        if recovers_consensus_key and watcher.ended.is_set():
+            note_entered(folder, public_half(new_key))
+        return exit_code
+
+    return _call_office(data, hand_over)
+
+
+def _sign_rotation(
+    change: RotateKey, network: str, new_key: Secret, authorising_key: Secret, *, is_recovery: bool
+) -> SignedChange:
+    """Sign the change with the new key, and with the old key or the recovery key."""
+    new_signature = signature_of(change, network, change.office, new_key)
+    authorisation = signature_of(change, network, change.office, authorising_key)
+    if is_recovery:
+        return SignedChange(change, by_new=new_signature, by_recovery=authorisation)
+    return SignedChange(change, by_old=authorisation, by_new=new_signature)
 
 
 def recovery_key(
     data: Path, network: str, office: OfficeId, folder: Path, passphrase: Secret | None, *, test_keys: bool
 ) -> Secret:
-    """The recovery key that the ledger has for an office by now, from the medium on which it lies."""
-    wanted, role = key_at(data, office, KeyRole.RECOVERY), KeyRole.RECOVERY
-    return open_event_key(folder, network, office, wanted, passphrase, test_keys=test_keys, role=role)
+    """Open the private key in `folder` that matches the office's current recovery key on the ledger."""
+    public_key = key_at(data, office, KeyRole.RECOVERY)
+    return open_event_key(folder, network, office, public_key, passphrase, test_keys=test_keys, role=KeyRole.RECOVERY)
 
 
 def enter_at(data: Path, network: str, signed: SignedChange) -> Exit:
-    """Enter a change that is signed already."""
-    return _at(data, lambda client, outcome: _enter(client, outcome, data, network, signed))
+    """Enter a signed change on the ledger, through the office that runs in the folder `data`."""
+    return _call_office(data, lambda client, watcher: _submit_and_wait(client, watcher, data, network, signed))
 
 
 class Outcome:
-    """What becomes of the entry, by the events of the office: the last block of the old key, or why not."""
+    """Watches the office's notifications for the outcome of the key change with this `reference`.
+
+    Once `ended` is set, `height` is the last block of the old key, or `reason` says why the change was refused.
+    """
 
     def __init__(self) -> None:
         self.reference = ""
@@ -128,7 +148,8 @@ class Outcome:
             return
         event = unpacked(notification.event)
         if isinstance(event, EntryExecuted) and event.reference == self.reference:
-            self.height, self.reason = event.height, event.reason
+            self.height = event.height
+            self.reason = event.reason
             if event.reason:
                 self.ended.set()
         elif isinstance(event, AdmissionRefused):
@@ -140,59 +161,64 @@ class Outcome:
             self.height = event.height
             self.ended.set()
             if event.contested:
-                print(escape_controls(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
+                entries = ", ".join(entry[:12] for entry in event.contested)
+                print(escape_controls(f"contested since the theft: {entries}"))
 
 
-async def _enter(client: ControlClient, outcome: Outcome, data: Path, network: str, signed: SignedChange) -> Exit:
+async def _submit_and_wait(
+    client: ControlClient, watcher: Outcome, data: Path, network: str, signed: SignedChange
+) -> Exit:
+    """Submit the change, wait for its outcome, and save it as a file. Raises UsageError if it is refused."""
     act = act_of_change(signed)
-    key = act.old.hex()[:12]
-    outcome.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
-    has_ended = not (await client.key_of(act.office, KeyRole(act.role))).counts
+    watcher.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
+    current_key = await client.key_of(act.office, KeyRole(act.role))
     await client.follow()
-    taken = await client.hand_in(datetime.now(UTC).date(), outcome.reference, act)
-    if not taken.is_in:
-        raise UsageError(f"the office refused this change: {_words(outcome.reason)}")
-    if taken.was_in and taken.refusal:
-        raise UsageError(f"the ledger has refused this change before: {_words(taken.refusal)}")
-    if taken.was_in and not taken.is_pending:
+
+    receipt = await client.hand_in(datetime.now(UTC).date(), watcher.reference, act)
+    if not receipt.is_in:
+        raise UsageError(f"the office refused this change: {_describe_reason(watcher.reason)}")
+    if receipt.was_in and receipt.refusal:
+        raise UsageError(f"the ledger has refused this change before: {_describe_reason(receipt.refusal)}")
+    if receipt.was_in and not receipt.is_pending:
         print("the ledger has this change already")
         return Exit.HELD
-    await until_set_or_gone(client, outcome.ended, TIMEOUT_S)
-    if not outcome.ended.is_set():
+
+    await until_set_or_gone(client, watcher.ended, TIMEOUT_S)
+    if not watcher.ended.is_set():
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: change_text(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
-        print(escape_controls(f"See who is up with {status_advice(data)}; then: {_enter_command(path, data)}"))
+        print(escape_controls(f"See who is up with {status_advice(data)}; then: {_format_enter_command(path, data)}"))
         return Exit.NOT_TESTED
-    if outcome.reason:
-        raise UsageError(f"block {outcome.height} refused the change: {_words(outcome.reason)}")
-    if has_ended:
-        print(
-            escape_controls(
-                f"the key {key}… of {act.office} had ended before; the new one counts after block {outcome.height}"
-            )
-        )
+    if watcher.reason:
+        raise UsageError(f"block {watcher.height} refused the change: {_describe_reason(watcher.reason)}")
+
+    subject = f"the key {act.old.hex()[:12]}… of {act.office}"
+    if current_key.counts:
+        print(escape_controls(f"{subject} counts up to block {watcher.height}, and no later"))
     else:
-        print(escape_controls(f"the key {key}… of {act.office} counts up to block {outcome.height}, and no later"))
-    path = Path(f"{act.office}-{act.role}-after-{outcome.height}.yaml")
+        print(escape_controls(f"{subject} had ended before; the new one counts after block {watcher.height}"))
+    path = Path(f"{act.office}-{act.role}-after-{watcher.height}.yaml")
     write_files({path: change_text(network, signed).encode()}, force=True)
     print(escape_controls(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.HELD
 
 
-def _words(reason: str) -> str:
-    """The sentence of a code; the code itself where it has none here."""
-    return next((words for code, words in REASONS.items() if code == reason), reason)
+def _describe_reason(reason: str) -> str:
+    """Return the sentence for a refusal code, or the code itself if it has none."""
+    return next((sentence for code, sentence in REASONS.items() if code == reason), reason)
 
 
-def _at(data: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
-    async def do() -> Reply:
-        outcome = Outcome()
-        async with connect_when_ready(data, outcome) as client:
-            return await exchange(client, outcome)
+def _call_office(data: Path, exchange: Callable[[ControlClient, Outcome], Awaitable[Reply]]) -> Reply:
+    """Connect to the office that runs in the folder `data`, and return the result of `exchange`."""
+
+    async def connect_and_exchange() -> Reply:
+        watcher = Outcome()
+        async with connect_when_ready(data, watcher) as client:
+            return await exchange(client, watcher)
 
     try:
-        return asyncio.run(do())
+        return asyncio.run(connect_and_exchange())
     except OfficeGone as error:
         raise ComputerError(f"{error}; name the data folder of a running office") from error
     except RequestRefused as error:
@@ -227,36 +253,41 @@ def rotate(
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Replace a key. The old key signs the change, or the recovery key if the old one is lost."""
-    file = read_consortium(consortium)
-    member, which, old = _named(file, office, role)
+    consortium_file = read_consortium(consortium)
+    network = consortium_file.network
+    member, key_role, old_key = _find_member_key(consortium_file, office, role)
     folder = keys or Path(member) / "keys"
     if keys is None and not folder.exists() and Path("keys").is_dir():
-        # In the office's own folder, where its next start would not find what was made elsewhere.
+        # This looks like the office's own folder. Its next start would not find a key that was created elsewhere.
         raise UsageError(f"there is no {folder}, but a folder 'keys'; if {member} starts from it, add '--keys keys'")
-    if which is KeyRole.RECOVERY:
-        # The old one agrees, and the new one belongs beside it.
-        folder, recovery = recovery or folder, None
+    if key_role is KeyRole.RECOVERY:
+        # The old recovery key signs as the old key, and the new one is stored beside it.
+        folder = recovery or folder
+        recovery = None
+
     if at_window is not None:
-        _check_changes(which, file)
-        secret_or_none = None if test_keys else passphrase.read()
-        return rotate_at(at_window, file.network, member, which, folder, secret_or_none, MODERATE, recovery)
+        _check_live_change_supported(key_role, consortium_file)
+        secret = None if test_keys else passphrase.read()
+        return rotate_at(at_window, network, member, key_role, folder, secret, MODERATE, recovery)
+
     if not force:
-        # Before the new key is made: left behind, it would block the next attempt.
-        check_absent(out or _change_file(member, which))
+        # Check before the new key is created: left behind, that key would block the next attempt.
+        check_absent(out or _name_change_file(member, key_role))
     secret = None if test_keys else passphrase.read()
-    agreeing = _held(recovery or folder, file, member, KeyRole.RECOVERY if recovery is not None else which, secret)
-    if recovery is not None:
-        _check_folder(folder, file.network, member, which, secret)
-    if which is KeyRole.RECOVERY:
-        # No process starts with it, which would put it in the old one's place.
-        new = new_event_key(folder, file.network, member, secret, MODERATE, which)
+    if recovery is None:
+        authorising_key = _open_current_key(folder, consortium_file, member, key_role, secret)
     else:
-        new = next_key(folder, file.network, member, which, secret, MODERATE)
-    change = RotateKey(member, which, old, public_half(new))
-    by_new, agreed = (signature_of(change, file.network, member, key) for key in (new, agreeing))
-    if recovery is not None:
-        return _written(file, SignedChange(change, by_new=by_new, by_recovery=agreed), out, force=force)
-    return _written(file, SignedChange(change, by_old=agreed, by_new=by_new), out, force=force)
+        authorising_key = _open_current_key(recovery, consortium_file, member, KeyRole.RECOVERY, secret)
+        _check_key_folder(folder, network, member, key_role, secret)
+
+    if key_role is KeyRole.RECOVERY:
+        # `next_key` relies on a start of the office to replace the old key, but no office starts with a recovery key.
+        new_key = new_event_key(folder, network, member, secret, MODERATE, key_role)
+    else:
+        new_key = next_key(folder, network, member, key_role, secret, MODERATE)
+    change = RotateKey(member, key_role, old_key, public_half(new_key))
+    signed = _sign_rotation(change, network, new_key, authorising_key, is_recovery=recovery is not None)
+    return _write_change(consortium_file, signed, out, force=force)
 
 
 def revoke(
@@ -277,23 +308,27 @@ def revoke(
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Revoke a stolen key. Without the recovery key, two thirds of the other offices must agree."""
-    file = read_consortium(consortium)
-    member, which, old = _named(file, office, role)
+    consortium_file = read_consortium(consortium)
+    network = consortium_file.network
+    member, key_role, old_key = _find_member_key(consortium_file, office, role)
     if at_window is not None:
-        _check_changes(which, file)
-        old = key_at(at_window, member, which)
-    change = RevokeKey(member, which, old, contested_after)
-    signed = SignedChange(change)
-    if recovery is not None:
-        secret = None if test_keys else passphrase.read()
-        if at_window is not None:
-            key = recovery_key(at_window, file.network, member, recovery, secret, test_keys=test_keys)
-        else:
-            key = _held(recovery, file, member, KeyRole.RECOVERY, secret)
-        signed = SignedChange(change, by_recovery=signature_of(change, file.network, member, key))
-        if at_window is not None:
-            return enter_at(at_window, file.network, signed)
-    return _written(file, signed, out, force=force, at_window=at_window, test_keys=test_keys)
+        _check_live_change_supported(key_role, consortium_file)
+        old_key = key_at(at_window, member, key_role)
+    change = RevokeKey(member, key_role, old_key, contested_after)
+    if recovery is None:
+        unsigned = SignedChange(change)
+        return _write_change(consortium_file, unsigned, out, force=force, at_window=at_window, test_keys=test_keys)
+
+    secret = None if test_keys else passphrase.read()
+    if at_window is not None:
+        signing_key = recovery_key(at_window, network, member, recovery, secret, test_keys=test_keys)
+    else:
+        signing_key = _open_current_key(recovery, consortium_file, member, KeyRole.RECOVERY, secret)
+    signed = SignedChange(change, by_recovery=signature_of(change, network, member, signing_key))
+
+    if at_window is not None:
+        return enter_at(at_window, network, signed)
+    return _write_change(consortium_file, signed, out, force=force, test_keys=test_keys)
 
 
 def agree(
@@ -316,25 +351,28 @@ def agree(
     network, signed = read_change(change)
     if not isinstance(signed.change, RevokeKey) or signed.change.office == office:
         raise UsageError("an office agrees only to the revocation of another office's key")
+
     member = OfficeId(office)
     folder = keys or Path(office) / "keys"
     if at_window is not None:
-        counts = key_at(at_window, member, KeyRole.EVENT)
+        public_key = key_at(at_window, member, KeyRole.EVENT)
     elif consortium is not None:
-        _, _, counts = _named(read_consortium(consortium), office, KeyRole.EVENT.value)
+        _, _, public_key = _find_member_key(read_consortium(consortium), office, KeyRole.EVENT.value)
     elif later_names(FolderOnDisk(folder), KeyRole.EVENT):
         raise UsageError(f"{office} has had several event keys; say which counts, with '--at-window' or '--consortium'")
     else:
-        counts = None
+        public_key = None
+
     secret = None if test_keys else passphrase.read()
-    if counts is None:
-        key = open_key(folder, network, member, KeyRole.EVENT, secret, test_keys=test_keys)
+    if public_key is None:
+        signing_key = open_key(folder, network, member, KeyRole.EVENT, secret, test_keys=test_keys)
     else:
-        key = open_event_key(folder, network, member, counts, secret, test_keys=test_keys)
-    others = {**signed.by_others, member: signature_of(signed.change, network, member, key)}
-    more = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, others)
-    write_files({change: change_text(network, more).encode()}, force=True)
-    print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(others))}"))
+        signing_key = open_event_key(folder, network, member, public_key, secret, test_keys=test_keys)
+
+    signatures = {**signed.by_others, member: signature_of(signed.change, network, member, signing_key)}
+    countersigned = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
+    write_files({change: change_text(network, countersigned).encode()}, force=True)
+    print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(signatures))}"))
     return Exit.HELD
 
 
@@ -349,26 +387,30 @@ def enter(
     return enter_at(at_window, network, signed)
 
 
-def _check_folder(folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None) -> None:
-    """A start opens all keys of one folder with one passphrase; the recovery key, kept elsewhere, proves neither."""
-    other = KeyRole.EVENT if role is KeyRole.CONSENSUS else KeyRole.CONSENSUS
+def _check_key_folder(folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None) -> None:
+    """Check that the folder has the office's other keys, and that the passphrase opens them.
+
+    An office starts with all keys in one folder and under one passphrase. Opening the recovery key, which is kept
+    elsewhere, proves neither.
+    """
+    other_role = KeyRole.EVENT if role is KeyRole.CONSENSUS else KeyRole.CONSENSUS
     try:
-        open_key(folder, network, office, other, passphrase, test_keys=True)
-    except KeyRefused as refused:
-        if refused.reason == "absent":
-            print(
-                escape_controls(f"{folder} has no {other.value} key; {office} must start with all keys in one folder")
-            )
-        elif refused.reason == "passphrase":
+        open_key(folder, network, office, other_role, passphrase, test_keys=True)
+    except KeyRefused as error:
+        if error.reason == "absent":
+            warning = f"{folder} has no {other_role.value} key; {office} must start with all keys in one folder"
+            print(escape_controls(warning))
+        elif error.reason == "passphrase":
             raise UsageError(
                 f"the keys in {folder} have another passphrase than the recovery key; give both the same with "
                 f"'ipchain node reseal {office} --network {network} --keys FOLDER', or move damaged files away"
             ) from None
-        elif refused.reason == "owner":
+        elif error.reason == "owner":
             raise
 
 
-def _check_changes(role: KeyRole, file: ConsortiumFile) -> None:
+def _check_live_change_supported(role: KeyRole, file: ConsortiumFile) -> None:
+    """Raise UsageError if the consensus protocol cannot change this key while the network runs."""
     model = MODELS[file.scenario.consensus.model]
     if role is not KeyRole.CONSENSUS or model.turns_keys:
         return
@@ -378,26 +420,28 @@ def _check_changes(role: KeyRole, file: ConsortiumFile) -> None:
     )
 
 
-def _held(folder: Path, file: ConsortiumFile, office: OfficeId, role: KeyRole, passphrase: Secret | None) -> Secret:
-    """The secret half of the newest key that the file has for an office: it may have come over the ledger."""
-    _, _, wanted = _named(file, office, role.value)
-    return open_event_key(folder, file.network, office, wanted, passphrase, test_keys=passphrase is None, role=role)
+def _open_current_key(
+    folder: Path, file: ConsortiumFile, office: OfficeId, role: KeyRole, passphrase: Secret | None
+) -> Secret:
+    """Open the private key for the office's newest key in the consortium file, which may have come from the ledger."""
+    _, _, public_key = _find_member_key(file, office, role.value)
+    return open_event_key(folder, file.network, office, public_key, passphrase, test_keys=passphrase is None, role=role)
 
 
-def _named(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyRole, bytes]:
-    """The office, the role and the newest key it has there, revoked or not."""
-    which = KeyRole(role)
-    tenures = file.history.tenures.get((OfficeId(office), which))
+def _find_member_key(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyRole, bytes]:
+    """Return the office, the role, and the office's newest public key in that role, whether revoked or not."""
+    key_role = KeyRole(role)
+    tenures = file.history.tenures.get((OfficeId(office), key_role))
     if tenures is None:
         raise UsageError(f"{office} is not a member of '{file.network}'; members: {', '.join(file.members)}")
-    return OfficeId(office), which, tenures[-1].key
+    return OfficeId(office), key_role, tenures[-1].key
 
 
-def _change_file(office: OfficeId, role: KeyRole) -> Path:
+def _name_change_file(office: OfficeId, role: KeyRole) -> Path:
     return Path(f"{office}-{role.value}-change.yaml")
 
 
-def _written(
+def _write_change(
     file: ConsortiumFile,
     signed: SignedChange,
     out: Path | None,
@@ -406,19 +450,26 @@ def _written(
     at_window: Path | None = None,
     test_keys: bool = False,
 ) -> Exit:
+    """Write the change to a file, and print the commands that put it in force."""
     change = signed.change
-    path = out or _change_file(change.office, change.role)
+    path = out or _name_change_file(change.office, change.role)
     write_files({path: change_text(file.network, signed).encode()}, force=force)
     print(escape_controls(f"made {path}, which contains the signed change"))
-    name = shlex.quote(str(path))
+
+    quoted_path = shlex.quote(str(path))
     if isinstance(change, RevokeKey) and not signed.by_recovery:
-        agree = f"ipchain node agree OFFICE {name} --keys ITS-KEYS"
-        options = (" --at-window ITS-DATA" if at_window else " --consortium CONSORTIUM") + " --test-keys" * test_keys
-        print(escape_controls(f"Two thirds of the other offices have to sign it: {agree}{options}"))
-    renew = f"Now: ipchain consortium renew CONSORTIUM {name} --after BLOCK"
-    print(escape_controls(f"Then: {_enter_command(path, at_window)}" if at_window else renew))
+        agree_command = f"ipchain node agree OFFICE {quoted_path} --keys ITS-KEYS"
+        agree_command += " --at-window ITS-DATA" if at_window else " --consortium CONSORTIUM"
+        if test_keys:
+            agree_command += " --test-keys"
+        print(escape_controls(f"Two thirds of the other offices have to sign it: {agree_command}"))
+
+    if at_window:
+        print(escape_controls(f"Then: {_format_enter_command(path, at_window)}"))
+    else:
+        print(escape_controls(f"Now: ipchain consortium renew CONSORTIUM {quoted_path} --after BLOCK"))
     return Exit.HELD
 
 
-def _enter_command(change: Path, data: Path) -> str:
+def _format_enter_command(change: Path, data: Path) -> str:
     return f"ipchain node enter {shlex.quote(str(change))} --at-window {shlex.quote(str(data))}"

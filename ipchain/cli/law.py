@@ -1,4 +1,7 @@
-"""`ipchain node law`: show the law of a running ledger, propose the installed one, and vote on it."""
+"""`ipchain node law`: show the law in force on a running ledger, propose the installed law, and vote on a proposal.
+
+A law is passed around as text: the name of an edition, with any corrections to it.
+"""
 
 import asyncio
 from collections import Counter
@@ -54,82 +57,95 @@ def law(
     """Show the law of the ledger, or change it by a vote of the members."""
     if propose and vote:
         raise UsageError("--propose includes a yes vote; leave out --vote")
-    place = data_of(office, folder, data)
-    command = f"ipchain node law {office}{data_option(office, place)}"
+    data_folder = data_of(office, folder, data)
+    command = f"ipchain node law {office}{data_option(office, data_folder)}"
 
     async def exchange() -> Exit:
-        async with connect_when_ready(place) as client:
-            offices = (await check_office(client, office, place)).registers
+        async with connect_when_ready(data_folder) as client:
+            offices = (await check_office(client, office, data_folder)).registers
             async with asyncio.timeout(TIMEOUT_S):
-                status, installed = await client.law(), installed_law(offices)
+                status = await client.law()
+                installed = installed_law(offices)
                 if propose and status.law != installed:
-                    _check_ready(installed, status, offices)
+                    _check_offices_support(installed, status, offices)
                     status = await _propose(client, status, installed, OfficeId(office), command)
                 elif vote:
                     status = await _vote(client, status, OfficeId(office), vote, offices, command)
-            _show(status, installed, command, offices, new_facts=new_facts)
+            _print_status(status, installed, command, offices, new_facts=new_facts)
             return Exit.HELD
 
     try:
         return answered(office, exchange())
     except TimeoutError:
         raise ComputerError(
-            f"nothing was final within {TIMEOUT_S} s; see {status_advice(place)}, then repeat"
+            f"nothing was final within {TIMEOUT_S} s; see {status_advice(data_folder)}, then repeat"
         ) from None
 
 
-def _check_ready(text: str, status: LawStatus, offices: Sequence[OfficeId]) -> None:
-    """Raise unless every office can apply the law.
+def _check_offices_support(law_text: str, status: LawStatus, offices: Sequence[OfficeId]) -> None:
+    """Raise unless every office runs a version of ipchain that can apply the law.
 
-    The first release would ignore the decision, and no peer can make it stop. So an office that is down counts too.
+    The first release would ignore the decision, and no peer can make it stop. An office that is down must therefore be
+    checked too.
     """
-    profiles_under(text, offices)
+    profiles_under(law_text, offices)
     for office in offices:
-        known = status.editions.get(office)
-        if known is None and office not in status.keyless:
+        edition_count = status.editions.get(office)
+        if edition_count is None and office not in status.keyless:
             raise ComputerError(
                 f"{office} is down, so its version is unknown; start it, or revoke its consensus key if it has left"
             )
-        if known is not None and edition_of(text) not in EDITIONS[:known]:
-            raise ComputerError(f"{office} runs a version of ipchain without law {edition_of(text)}; upgrade it first")
+        if edition_count is not None and edition_of(law_text) not in EDITIONS[:edition_count]:
+            raise ComputerError(
+                f"{office} runs a version of ipchain without law {edition_of(law_text)}; upgrade it first"
+            )
 
 
-async def _propose(client: ControlClient, status: LawStatus, text: str, me: OfficeId, command: str) -> LawStatus:
-    if me not in status.members:
-        raise UsageError(f"{me} is no member, so it cannot propose")
+async def _propose(
+    client: ControlClient, status: LawStatus, law_text: str, office: OfficeId, command: str
+) -> LawStatus:
+    """Open a motion for the law, unless one is open already, and vote for it."""
+    if office not in status.members:
+        raise UsageError(f"{office} is no member, so it cannot propose")
     if status.motion is None or status.motion.status != "open":
         name = status.free_name
-        status = await _submit(
-            client, Motion(name, Upgrade(f"law {text}"), OPEN_DAYS * DAY), lambda one: one.name == name
-        )
+        proposal = Motion(name, Upgrade(f"law {law_text}"), OPEN_DAYS * DAY)
+        status = await _submit(client, proposal, lambda motion: motion.name == name)
+
     assert status.motion is not None
-    if status.motion.law != text:
+    if status.motion.law != law_text:
         raise UsageError(f"another proposal is open; see it with '{command}', and vote on it first")
-    if me not in status.motion.awaited:
+    if office not in status.motion.awaited:
         return status
-    return await _submit(client, Ballot(status.motion.name, "yes"), lambda one: me not in one.awaited)
+    return await _submit(client, Ballot(status.motion.name, "yes"), lambda motion: office not in motion.awaited)
 
 
 async def _vote(
-    client: ControlClient, status: LawStatus, me: OfficeId, choice: str, offices: Sequence[OfficeId], command: str
+    client: ControlClient, status: LawStatus, voter: OfficeId, choice: str, offices: Sequence[OfficeId], command: str
 ) -> LawStatus:
     motion = status.motion
     if motion is None:
         raise UsageError(f"no law is proposed; begin with '{command} --propose'")
-    if motion.status != "open" or motion.ballots.get(me) == choice:
+    if motion.status != "open" or motion.ballots.get(voter) == choice:
         return status
-    if me not in motion.awaited:
-        raise UsageError(f"{me} has voted already" if me in motion.ballots else f"{me} has no vote on this proposal")
+    if voter not in motion.awaited:
+        raise UsageError(
+            f"{voter} has voted already" if voter in motion.ballots else f"{voter} has no vote on this proposal"
+        )
     if choice == "yes":
-        _check_ready(motion.law, status, offices)
-    return await _submit(client, Ballot(motion.name, choice), lambda one: me not in one.awaited)
+        _check_offices_support(motion.law, status, offices)
+    return await _submit(
+        client, Ballot(motion.name, choice), lambda updated_motion: voter not in updated_motion.awaited
+    )
 
 
 async def _submit(client: ControlClient, act: Motion | Ballot, is_done: Callable[[LawMotion], bool]) -> LawStatus:
-    """Submit an act and wait until the ledger shows it."""
+    """Submit a motion or ballot, and poll the ledger until `is_done` accepts the state of the motion."""
     now = datetime.now(UTC)
-    if not (await client.hand_in(now.date(), f"law/{now.isoformat()}", act)).is_in:
+    receipt = await client.hand_in(now.date(), f"law/{now.isoformat()}", act)
+    if not receipt.is_in:
         raise ComputerError("the office refused the entry: it lacks its event key, or the corrections exceed 32 KiB")
+
     while True:
         status = await client.law()
         if status.motion is not None and is_done(status.motion):
@@ -137,43 +153,54 @@ async def _submit(client: ControlClient, act: Motion | Ballot, is_done: Callable
         await asyncio.sleep(_POLL_S)
 
 
-def _show(status: LawStatus, installed: str, command: str, offices: Sequence[OfficeId], *, new_facts: bool) -> None:
-    lines, motion = [f"In force from block {status.since}: {_named(status.law)}"], status.motion
+def _print_status(
+    status: LawStatus, installed: str, command: str, offices: Sequence[OfficeId], *, new_facts: bool
+) -> None:
+    lines = [f"In force from block {status.since}: {_describe_law(status.law)}"]
+    motion = status.motion
     if motion is not None:
         ballots = ", ".join(f"{office} {choice}" for office, choice in motion.ballots.items())
-        lines.append(f"Proposal of {_named(motion.law)}: {motion.status} ({ballots or 'no votes'})")
+        lines.append(f"Proposal of {_describe_law(motion.law)}: {motion.status} ({ballots or 'no votes'})")
     if motion is not None and motion.status == "open":
-        lines += _changes(status.law, motion.law, offices, new_facts=new_facts)
+        lines += _describe_changes(status.law, motion.law, offices, new_facts=new_facts)
         lines.append(f"Waiting for {', '.join(motion.awaited)}: ipchain node law OFFICE --vote yes --folder ITS-FOLDER")
     elif installed != status.law:
-        lines.append(f"Installed here: {_named(installed)}")
-        lines += _changes(status.law, installed, offices, new_facts=new_facts)
+        lines.append(f"Installed here: {_describe_law(installed)}")
+        lines += _describe_changes(status.law, installed, offices, new_facts=new_facts)
         lines.append(f"To adopt it: {command} --propose")
+
     for line in lines:
         print(escape_controls(line))
 
 
-def _changes(before: str, after: str, offices: Sequence[OfficeId], *, new_facts: bool) -> list[str]:
-    """An edition adds hundreds of facts, so those are only counted, unless `new_facts`. Corrections are all listed."""
+def _describe_changes(old_law: str, new_law: str, offices: Sequence[OfficeId], *, new_facts: bool) -> list[str]:
+    """Describe the differences between two laws.
+
+    An edition adds hundreds of facts, so those are only counted, unless `new_facts` is set. Corrections are all listed.
+    """
     try:
-        found = list(changes(before, after, offices))
-        corrected = {office: corrections_in(after, office) for office in offices}
+        fact_changes = list(changes(old_law, new_law, offices))
+        corrections = {office: corrections_in(new_law, office) for office in offices}
     except (InvalidLaw, UnknownEdition) as error:
         return [f"  {error}"]
+
     lines: list[str] = []
-    added: Counter[OfficeId] = Counter()
-    for one in found:
-        if new_facts or one.before or one.path in corrected[one.office]:
-            lines.append(f"  {one.office} {one.path}: {one.before or 'not stated'} -> {one.after or 'not stated'}")
+    added_counts: Counter[OfficeId] = Counter()
+    for change in fact_changes:
+        if new_facts or change.before or change.path in corrections[change.office]:
+            old_value = change.before or "not stated"
+            new_value = change.after or "not stated"
+            lines.append(f"  {change.office} {change.path}: {old_value} -> {new_value}")
         else:
-            added[one.office] += 1
-    if added:
-        counts = ", ".join(f"{office} {count}" for office, count in added.items())
+            added_counts[change.office] += 1
+
+    if added_counts:
+        counts = ", ".join(f"{office} {count}" for office, count in added_counts.items())
         lines.append(f"  New facts: {counts} (--new-facts lists them)")
-    if edition_of(before) != edition_of(after):
+    if edition_of(old_law) != edition_of(new_law):
         lines.append("  The rules change too: see 'Editions of the law' in docs/rights.md")
     return lines
 
 
-def _named(text: str) -> str:
-    return f"law {text}" if text == edition_of(text) else f"law {edition_of(text)} with corrections"
+def _describe_law(law_text: str) -> str:
+    return f"law {law_text}" if law_text == edition_of(law_text) else f"law {edition_of(law_text)} with corrections"

@@ -1,6 +1,6 @@
-"""`ipchain network`: runs the broker of real offices, and issues their TLS certificates.
+"""`ipchain network`: start, check and stop the broker of real offices, and issue their TLS certificates.
 
-Not here: the folder's contents (`node.local_network.folder`), running one office (`node_run`).
+`node.local_network.folder` lays out the network's folder. `cli.node_run` runs a single office.
 """
 
 import shlex
@@ -28,7 +28,7 @@ from ipchain.node.broker.program import Make
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted
-from ipchain.node.local_network.brokers import revoke as end_certificate
+from ipchain.node.local_network.brokers import revoke as revoke_certificate
 from ipchain.node.local_network.folder import CONSORTIUM, Site, has_test_keys, set_up, with_test_keys
 from ipchain.node.local_network.gateways import TOKEN, address_of, gateway_of, start_gateways
 from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, statuses_of
@@ -42,7 +42,7 @@ from ipchain.sentences.visible_text import escape_controls
 
 HERE: Final = Path("network")
 
-_RELOADED: Final = {
+_RELOAD_MESSAGES: Final = {
     True: "uses its new certificate",
     None: "will use its new certificate after SIGHUP or its next start",
     False: "does not answer with its new certificate; restart it, then run 'ipchain network status'",
@@ -102,32 +102,35 @@ def up(
     if offices and no_start:
         option = "--gateways" if gateways else "--offices"
         raise UsageError(f"offices do not start without their broker; leave {option} or --no-start out")
-    apart = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
-    with _writing(folder), locked(folder):
-        site = Site(address, listen, port, make, apart)
+
+    region_offices = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
+    with _explain_write_errors(folder), locked(folder):
+        site = Site(address, listen, port, make, region_offices)
         state = set_up(folder, _consortium(folder, scenario, name, consortium), site)
         if no_start:
             for arguments in prepare(folder, state):
                 print(escape_controls(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
-            _tell_offices(folder, state)
+            _print_office_commands(folder, state)
             return Exit.HELD
         state = bring_up(folder, state)
-        rounds = {one: round_us(folder, state, one) for one in state.regions}
+        round_trips_us = {broker_region: round_us(folder, state, broker_region) for broker_region in state.regions}
         if offices:
             state = start_offices(folder, state)
         if gateways:
             state = start_gateways(folder, state)
-    for one, took_us in rounds.items():
-        place = state.place(one)
-        print(escape_controls(f"{state.network} is up: {state.make} at {place}, round trip {_milliseconds(took_us)}"))
-    if max(rounds.values()) > SLOW_US:
+
+    for broker_region, round_trip_us in round_trips_us.items():
+        broker = f"{state.make} at {state.place(broker_region)}"
+        print(escape_controls(f"{state.network} is up: {broker}, round trip {_format_milliseconds(round_trip_us)}"))
+    if max(round_trips_us.values()) > SLOW_US:
         print("That is slow: the broker holds small packets back. Mosquitto wants 'set_tcp_nodelay true'.")
     if offices:
         print(escape_controls(f"All offices are connected: {', '.join(state.offices)}"))
     else:
-        _tell_offices(folder, state)
-    for office, at in _gateways(folder, state).items():
-        print(escape_controls(f"Gateway of {office}: {at or 'ended'}, token in {folder / 'offices' / office / TOKEN}"))
+        _print_office_commands(folder, state)
+    for office, gateway_address in _find_gateways(folder, state).items():
+        token_file = folder / "offices" / office / TOKEN
+        print(escape_controls(f"Gateway of {office}: {gateway_address or 'ended'}, token in {token_file}"))
     print(escape_controls(f"Check it:  ipchain network status{folder_option(folder)}"))
     print(escape_controls(f"Stop it:   ipchain network down{folder_option(folder)}"))
     return Exit.HELD
@@ -137,16 +140,21 @@ def up(
 def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
     """Check brokers, certificates and offices. Exit code 1 if one of them has a problem."""
     state = require_state(folder)
-    answers = {region: _answer(folder, state, region) for region in state.regions}
-    brokers_answer = all(took_us is not None for took_us, _ in answers.values())
-    statuses, problems = check_health(lambda: statuses_of(folder, state), TIMEOUT_S if brokers_answer else 0)
-    # What answers although our process has exited was started another way.
-    answering = {*problems, *(region.name for region, (took_us, _) in answers.items() if took_us is not None)}
-    running = {name: runs(state, name) for name in state.processes if runs(state, name) or name not in answering}
-    problems |= {office: _why_silent(folder, office) for office, status in statuses.items() if status is None}
-    warnings = list(_certificate_warnings(folder, state, statuses))
-    gateways = _gateways(folder, state)
-    is_healthy = brokers_answer and not any(problems.values()) and all(gateways.values())
+    probes = {region: _probe_broker(folder, state, region) for region in state.regions}
+    reachable_brokers = [region.name for region, (round_trip_us, _) in probes.items() if round_trip_us is not None]
+    all_brokers_answer = len(reachable_brokers) == len(probes)
+    statuses, problems = check_health(lambda: statuses_of(folder, state), TIMEOUT_S if all_brokers_answer else 0)
+
+    # A broker or office that answers although our process for it has exited was started another way. Leave it out.
+    responding = {*problems, *reachable_brokers}
+    running = {name: runs(state, name) for name in state.processes if runs(state, name) or name not in responding}
+    for office, office_status in statuses.items():
+        if office_status is None:
+            problems[office] = _describe_silent_office(folder, office)
+    warnings = list(_find_certificate_warnings(folder, state, statuses))
+    gateways = _find_gateways(folder, state)
+    is_healthy = all_brokers_answer and not any(problems.values()) and all(gateways.values())
+
     if output.json:
         report = {
             "network": state.network,
@@ -155,33 +163,29 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
                     "program": state.make,
                     "address": str(state.place(region)),
                     "offices": region.offices,
-                    "round_us": took_us,
+                    "round_us": round_trip_us,
                     "reason": reason,
                 }
-                for region, (took_us, reason) in answers.items()
+                for region, (round_trip_us, reason) in probes.items()
             ],
             "processes": {name: {"pid": state.processes[name].pid, "lives": running[name]} for name in running},
-            "offices": {
-                office: (status := statuses.get(office))
-                and {**msgspec.structs.asdict(status), "ailment": problems[office]}
-                for office in state.offices
-            },
+            "offices": {office: _build_office_report(office, statuses, problems) for office in state.offices},
             "problems": {office: problem for office, problem in problems.items() if problem},
             "warnings": warnings,
             "gateways": gateways,
         }
         print_json(msgspec.json.encode(report))
     elif warnings or not (is_healthy and output.quiet):
-        for region, (took_us, reason) in answers.items():
-            answer = reason if took_us is None else f"answers, round trip {_milliseconds(took_us)}"
-            print(escape_controls(f"{state.network}: {state.make} at {state.place(region)}: {answer}"))
+        for region, (round_trip_us, reason) in probes.items():
+            result = reason if round_trip_us is None else f"answers, round trip {_format_milliseconds(round_trip_us)}"
+            print(escape_controls(f"{state.network}: {state.make} at {state.place(region)}: {result}"))
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
-                health = _health(statuses.get(office), problems.get(office))
+                health = _describe_health(statuses.get(office), problems.get(office))
                 print(escape_controls(f"  {name:<8} {_process(state, running, name)}{health}"))
         for office, address in gateways.items():
-            ended = f"has ended; 'ipchain network up --gateways{folder_option(folder)}' starts it"
-            print(escape_controls(f"  gateway of {office}: {address or ended}"))
+            restart_hint = f"has ended; 'ipchain network up --gateways{folder_option(folder)}' starts it"
+            print(escape_controls(f"  gateway of {office}: {address or restart_hint}"))
         for warning in warnings:
             print(escape_controls(f"warning: {warning}"))
     return Exit.HELD if is_healthy else Exit.NOT_HELD
@@ -191,16 +195,17 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
 def renew(*, folder: Folder = HERE) -> Exit:
     """Renew the TLS certificates of the broker and of all offices. Nothing has to stop."""
     state = require_state(folder)
-    with _writing(folder), locked(folder):
-        print(f"Renewed all certificates; they are valid until {renew_certificates(folder, state).at:%Y-%m-%d}.")
-        serves = {region.name: reload_broker(folder, state, region) for region in state.regions}
-    for name, is_served in serves.items():
-        print(escape_controls(f"{name} {_RELOADED[is_served]}."))
+    with _explain_write_errors(folder), locked(folder):
+        expiry = renew_certificates(folder, state)
+        print(f"Renewed all certificates; they are valid until {expiry.at:%Y-%m-%d}.")
+        reload_results = {region.name: reload_broker(folder, state, region) for region in state.regions}
+    for name, is_reloaded in reload_results.items():
+        print(escape_controls(f"{name} {_RELOAD_MESSAGES[is_reloaded]}."))
     if not has_test_keys(folder, state):
         source = folder / "offices/OFFICE/credentials"
         print(escape_controls(f"Copy {CERTIFICATE} and {AUTHORITY} from {source} into each office's 'credentials'."))
         print("They are not secret, and the office needs no restart.")
-    return Exit.NOT_HELD if False in serves.values() else Exit.HELD
+    return Exit.NOT_HELD if False in reload_results.values() else Exit.HELD
 
 
 @network.command
@@ -212,13 +217,14 @@ def down(*, folder: Folder = HERE) -> Exit:
         with locked(folder):
             print(f"Found by their command lines and ended: {take_down_unlisted(folder)} processes.")
         raise
-    with _writing(folder), locked(folder):
-        ended = take_down(folder, require_state(folder))
-        others = started_elsewhere(folder, require_state(folder))
-    print(escape_controls(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
-    if others:
-        print(escape_controls(f"Not started from here, and still running: {', '.join(others)}"))
-    print(escape_controls(f"Its folder stays: '{_up_again(folder, state)}' goes on with it."))
+
+    with _explain_write_errors(folder), locked(folder):
+        stopped = take_down(folder, require_state(folder))
+        still_running = started_elsewhere(folder, require_state(folder))
+    print(escape_controls(f"{state.network} is down; ended: {', '.join(stopped) or 'nothing, as nothing ran'}"))
+    if still_running:
+        print(escape_controls(f"Not started from here, and still running: {', '.join(still_running)}"))
+    print(escape_controls(f"Its folder stays: '{_format_up_command(folder, state)}' goes on with it."))
     print("For another scenario, use another --folder or delete this one.")
     return Exit.HELD
 
@@ -232,14 +238,12 @@ def revoke(
 ) -> Exit:
     """Revoke an office's TLS certificate and issue a new one."""
     require_state(folder)
-    with _writing(folder), locked(folder):
-        state = end_certificate(folder, require_state(folder), OfficeId(office))
+    with _explain_write_errors(folder), locked(folder):
+        state = revoke_certificate(folder, require_state(folder), OfficeId(office))
+
     print(escape_controls(f"the old certificate of {office} is revoked"))
-    print(
-        escape_controls(
-            f"the new one is in {credentials_of(folder, OfficeId(office)).folder}; send it over a secure channel"
-        )
-    )
+    credentials_folder = credentials_of(folder, OfficeId(office)).folder
+    print(escape_controls(f"the new one is in {credentials_folder}; send it over a secure channel"))
     if any(runs(state, region.name) for region in state.regions):
         print("The broker was restarted; the other offices reconnect by themselves.")
     else:
@@ -248,95 +252,122 @@ def revoke(
 
 
 def _consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
-    """The consortium of a scenario or a file; None for the one in the folder."""
+    """Read the consortium file, or build one with test keys from the scenario. None means: use the folder's own."""
     if file is not None:
         if scenario is not None or name is not None:
             raise UsageError("--consortium already names the scenario and the network; give it alone")
         return read_consortium(file)
     if scenario is None:
         return None
-    played = load(scenario)
-    refuse_for_real_offices(played)
-    called = name or played.name
-    if NETWORK_NAME.fullmatch(called) is None:
-        raise UsageError(f'no network can be called "{called}"; give it a --name of small letters, digits and hyphens')
-    return with_test_keys(folder, called, played)
+
+    loaded_scenario = load(scenario)
+    refuse_for_real_offices(loaded_scenario)
+    network_name = name or loaded_scenario.name
+    if NETWORK_NAME.fullmatch(network_name) is None:
+        raise UsageError(
+            f'no network can be called "{network_name}"; give it a --name of small letters, digits and hyphens'
+        )
+    return with_test_keys(folder, network_name, loaded_scenario)
 
 
 @contextmanager
-def _writing(folder: Path) -> Iterator[None]:
+def _explain_write_errors(folder: Path) -> Iterator[None]:
     """Report a full disk or missing permission with its remedy."""
     try:
         yield
     except OSError as error:
-        place = error.filename or folder
+        path = error.filename or folder
         raise ComputerError(
-            f"cannot write {place}: {error.strerror or error}; make room or set its permissions right, "
+            f"cannot write {path}: {error.strerror or error}; make room or set its permissions right, "
             "and give the same command again: it goes on where it stopped"
         ) from error
 
 
-def _tell_offices(folder: Path, state: NetworkState) -> None:
-    idle = [office for office in state.offices if not runs(state, office)]
-    if not idle:
+def _print_office_commands(folder: Path, state: NetworkState) -> None:
+    """Print how to start the offices that are not running."""
+    stopped_offices = [office for office in state.offices if not runs(state, office)]
+    if not stopped_offices:
         return
     if has_test_keys(folder, state):
         print("Run each office in a terminal of its own, or all of them here with --offices:")
     else:
-        print(
-            escape_controls(f"Every office needs {folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}.")
-        )
+        required_files = f"{folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}"
+        print(escape_controls(f"Every office needs {required_files}."))
         print("Put both beside the office's keys, and start it in that folder:")
-    for office in idle:
+    for office in stopped_offices:
         print(escape_controls(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
 
 
-def _up_again(folder: Path, state: NetworkState) -> str:
-    """The command that starts all that was started from this folder."""
-    offices = " --offices" if state.processes.keys() & set(state.offices) else ""
-    started = " --gateways" if _gateways(folder, state) else offices
-    return f"ipchain network up{started}{folder_option(folder)}"
+def _format_up_command(folder: Path, state: NetworkState) -> str:
+    """Format the command that restarts everything that was started from this folder."""
+    if _find_gateways(folder, state):
+        option = " --gateways"
+    elif any(office in state.processes for office in state.offices):
+        option = " --offices"
+    else:
+        option = ""
+    return f"ipchain network up{option}{folder_option(folder)}"
 
 
-def _gateways(folder: Path, state: NetworkState) -> dict[OfficeId, str | None]:
-    """The address of each gateway that was started from this folder; None if it has ended."""
-    started = (office for office in state.offices if gateway_of(office) in state.processes)
-    return {office: address_of(folder, office) if runs(state, gateway_of(office)) else None for office in started}
+def _find_gateways(folder: Path, state: NetworkState) -> dict[OfficeId, str | None]:
+    """Return the address of each gateway that was started from this folder; None for one that has exited."""
+    offices = (office for office in state.offices if gateway_of(office) in state.processes)
+    return {office: address_of(folder, office) if runs(state, gateway_of(office)) else None for office in offices}
 
 
-def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | None, str]:
-    """How long the broker takes for a round, or why it does not answer."""
+def _probe_broker(folder: Path, state: NetworkState, region: Region) -> tuple[int | None, str]:
+    """Return the broker's round-trip time in microseconds, or None and the reason why it does not answer."""
     try:
         return round_us(folder, state, region), ""
     except ConnectFailed as error:
         if error.reason == NOT_LISTENING:
-            return None, f"it is down; '{_up_again(folder, state)}' starts it, or its service"
+            return None, f"it is down; '{_format_up_command(folder, state)}' starts it, or its service"
         return None, error.reason
 
 
-def _why_silent(folder: Path, office: OfficeId) -> str:
+def _describe_silent_office(folder: Path, office: OfficeId) -> str:
     if is_present(data_of(folder, office)):
         return "does not answer: it is starting, or it hangs"
     return "does not report: it has stopped, or cannot reach the broker"
 
 
-def _certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:
-    issued = expiry_of(credentials_of(folder, OPERATOR).folder)
-    command = f"run 'ipchain network renew{folder_option(folder)}'"
-    if issued.is_near:
-        yield f"the network's TLS certificate {issued}; {command}"
+def _find_certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:
+    """Yield a warning for each certificate that expires soon, whether it is on disk or still in use."""
+    network_expiry = expiry_of(credentials_of(folder, OPERATOR).folder)
+    remedy = f"run 'ipchain network renew{folder_option(folder)}'"
+    if network_expiry.is_near:
+        yield f"the network's TLS certificate {network_expiry}; {remedy}"
         return
+
     for region in state.regions:
-        if (served := served_expiry(folder, state, region)) and served.is_near:
-            yield f"the certificate that {region.name} uses {served}; {command}, or restart it if you did"
+        broker_expiry = served_expiry(folder, state, region)
+        if broker_expiry and broker_expiry.is_near:
+            yield f"the certificate that {region.name} uses {broker_expiry}; {remedy}, or restart it if you did"
+
     for office in state.offices:
-        source, status = credentials_of(folder, office).folder, statuses.get(office)
-        if (source / CERTIFICATE).exists() and (issued := expiry_of(source)).is_near:
-            yield f"the certificate of {office} {issued}; {command}"
-        elif (
-            status and status.certificate_expires_s and (used := Expiry.at_second(status.certificate_expires_s)).is_near
-        ):
-            yield f"the certificate that {office} uses {used}; copy the renewed one from {source}"
+        credentials_folder = credentials_of(folder, office).folder
+        if (credentials_folder / CERTIFICATE).exists():
+            issued_expiry = expiry_of(credentials_folder)
+            if issued_expiry.is_near:
+                yield f"the certificate of {office} {issued_expiry}; {remedy}"
+                continue
+
+        status = statuses.get(office)
+        if status and status.certificate_expires_s:
+            used_expiry = Expiry.at_second(status.certificate_expires_s)
+            if used_expiry.is_near:
+                copy_advice = f"copy the renewed one from {credentials_folder}"
+                yield f"the certificate that {office} uses {used_expiry}; {copy_advice}"
+
+
+def _build_office_report(
+    office: OfficeId, statuses: Statuses, problems: Mapping[OfficeId, str]
+) -> dict[str, object] | None:
+    """Return the office's status and problem for the JSON output, or None if it did not report."""
+    status = statuses.get(office)
+    if status is None:
+        return None
+    return {**msgspec.structs.asdict(status), "ailment": problems[office]}
 
 
 def _process(state: NetworkState, running: Mapping[str, bool], name: str) -> str:
@@ -345,11 +376,11 @@ def _process(state: NetworkState, running: Mapping[str, bool], name: str) -> str
     return f"process {state.processes[name].pid}{'' if running[name] else ', which has ended'}"
 
 
-def _health(status: NodeStatus | None, problem: str | None) -> str:
+def _describe_health(status: NodeStatus | None, problem: str | None) -> str:
     if status is None:
         return f", {problem}" if problem else ""
     return f", {status.role or 'waiting'}, height {status.height}, {problem or 'healthy'}"
 
 
-def _milliseconds(us: int) -> str:
-    return f"{us / 1000:.1f} ms"
+def _format_milliseconds(duration_us: int) -> str:
+    return f"{duration_us / 1000:.1f} ms"

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from cyclopts import App, Parameter
 
-from ipchain.cli import node_run as running
+from ipchain.cli import node_run
 from ipchain.cli.backups import backup, restore
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.filing import file
@@ -31,9 +31,9 @@ from ipchain.sentences.visible_text import escape_controls
 node = App(
     name="node",
     help="Run a real office, file rights with it, and manage its keys and backups.",
-    help_epilogue=running.EXITS,
+    help_epilogue=node_run.EXITS,
 )
-node.default(running.run)
+node.default(node_run.run)
 
 for command in (rotate, revoke, agree, enter, file, show, export, law, vouch, backup, restore):
     node.command(command)
@@ -50,14 +50,15 @@ def keygen(
 ) -> Exit:
     """Create an office's keys, encrypted with a passphrase, and a file with the public keys."""
     code = office_code(office)
-    _check_network(network)
+    _check_network_name(network)
     folder = keys if keys is not None else Path(code) / "keys"
     card = make_keys(folder, network, code, passphrase.read(new=True), MODERATE)
     # The administrator collects one from each office, so this copy has the office in its name.
-    named = f"{code}-{NAME}"
-    write_files({folder / named: (folder / NAME).read_bytes()}, force=True)
+    card_name = f"{code}-{NAME}"
+    write_files({folder / card_name: (folder / NAME).read_bytes()}, force=True)
+
     print(escape_controls(f"made the keys of {code} for '{network}' in {folder}"))
-    print(escape_controls(f"  {named}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
+    print(escape_controls(f"  {card_name}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
     print(escape_controls(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to an offline medium"))
     return Exit.HELD
 
@@ -75,17 +76,17 @@ def reseal(
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Change the passphrase of an office's keys."""
-    _check_network(network)
+    _check_network_name(network)
     folder = keys or Path(office) / "keys"
-    old = passphrase.read()
-    new = Passphrase(file=new_passphrase_file).read(new=True)
-    names = seal_again(folder, network, OfficeId(office), old, new, MODERATE)
-    if not names:
+    old_passphrase = passphrase.read()
+    new_passphrase = Passphrase(file=new_passphrase_file).read(new=True)
+    resealed_files = seal_again(folder, network, OfficeId(office), old_passphrase, new_passphrase, MODERATE)
+    if not resealed_files:
         raise UsageError(f"there are no keys in {folder}")
-    print(escape_controls(f"under the new passphrase now: {', '.join(names)}"))
+    print(escape_controls(f"under the new passphrase now: {', '.join(resealed_files)}"))
     return Exit.HELD
 
 
-def _check_network(name: str) -> None:
+def _check_network_name(name: str) -> None:
     if NETWORK_NAME.fullmatch(name) is None:
         raise UsageError(f"'{name}' is no name for a network; write small letters, digits and hyphens")

@@ -1,4 +1,4 @@
-"""`ipchain node export`: the register of a running office, by its own copy of the ledger."""
+"""`ipchain node export`: export the register of a running office, from its own copy of the ledger."""
 
 import asyncio
 from datetime import UTC, datetime
@@ -37,22 +37,27 @@ def export(
     output: Output = PLAIN,
 ) -> Exit:
     """Write a running office's register as WIPO ST.96, or as tables of rights, licences and other interests."""
-    place, today = data_of(office, folder, data), datetime.now(UTC).date()
+    data_folder = data_of(office, folder, data)
+    today = datetime.now(UTC).date()
 
-    async def ask() -> Exit:
+    async def export_register() -> Exit:
         extracts: list[Extract] = []
-        async with connect_when_ready(place) as client:
-            await check_office(client, office, place)
+        async with connect_when_ready(data_folder) as client:
+            await check_office(client, office, data_folder)
             page = None
             while page is None or page.extracts:
                 async with asyncio.timeout(TIMEOUT_S):
                     page = await client.read_register(today, is_first=page is None)
                 extracts += page.extracts
-        tables = (table(extracts, {}) for table in REGISTER_TABLES)
-        write(st96_files(extracts, page.on, {}) if to == "st96" else table_files(tables, to), out, output, force=force)
+
+        if to == "st96":
+            files = st96_files(extracts, page.on, {})
+        else:
+            files = table_files((build_table(extracts, {}) for build_table in REGISTER_TABLES), to)
+        write(files, out, output, force=force)
         return Exit.HELD
 
     try:
-        return answered(office, ask())
+        return answered(office, export_register())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(place)}") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(data_folder)}") from None

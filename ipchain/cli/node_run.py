@@ -1,6 +1,6 @@
-"""`ipchain node OFFICE`: runs one real office until it is stopped.
+"""`ipchain node OFFICE`: open the keys and store of one real office, and run it until it is stopped.
 
-Not here: the node itself (`ipchain.node`).
+The node itself is in `ipchain.node`.
 """
 
 import asyncio
@@ -44,9 +44,9 @@ EXITS: Final = (
 
 
 FAILPOINT: Final = "IPCHAIN_FAILPOINT"
-"""Names a crash point. Only an office with test keys obeys it."""
+"""The environment variable that names a point at which to crash. Only an office with test keys obeys it."""
 
-_STANDARD_ERROR: Final = 2
+_STDERR_FILENO: Final = 2
 
 
 def run(
@@ -82,69 +82,80 @@ def run(
     """Run one office until SIGTERM or Ctrl-C."""
     # A core dump would contain keys.
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    file = read_consortium(consortium)
-    me = OfficeId(office)
+
+    consortium_file = read_consortium(consortium)
+    office_id = OfficeId(office)
     address = broker_address(broker)
-    home = folder or Path("network") / "offices" / me
-    data, keys = data or home / "data", keys or home / "keys"
+    office_folder = folder or Path("network") / "offices" / office_id
+    data = data or office_folder / "data"
+    keys = keys or office_folder / "keys"
     check_access(data, keys)
     if test_keys and not is_loopback(address.host):
         raise UsageError("--test-keys is for offices that all run on this computer")
+
     secret = None if test_keys else passphrase.read()
     drain_log = _unblock_standard_error()
-    log = Log(me, sys.stderr.write)
-    # Before the keys: a passphrase takes a second for each of them, and many on a busy computer.
+    log = Log(office_id, sys.stderr.write)
+    # Log this before the keys are opened: that takes a second for each, and much longer on a busy computer.
     log.note("starting", folder=str(data))
     with present(data):
-        signer = open_signer(keys, file, me, secret, test_keys=test_keys)
-        cipher = open_cipher(keys, file, me, secret, test_keys=test_keys)
+        signer = open_signer(keys, consortium_file, office_id, secret, test_keys=test_keys)
+        cipher = open_cipher(keys, consortium_file, office_id, secret, test_keys=test_keys)
         if not cipher.reads:
             log.note("no-reading-key")
+
+        tls_credentials = Credentials(credentials or office_folder / "credentials") if address.secured else None
+        failpoint_name = os.environ.get(FAILPOINT) if test_keys else None
         config = NodeConfig(
-            consortium=file.wire(),
-            scenario=file.scenario,
+            consortium=consortium_file.wire(),
+            scenario=consortium_file.scenario,
             signer=signer,
-            verifier=file.verifier(),
+            verifier=consortium_file.verifier(),
             folder=data,
-            broker=BrokerLogin(address, Credentials(credentials or home / "credentials") if address.secured else None),
+            broker=BrokerLogin(address, tls_credentials),
             cipher=cipher,
             waits=wait,
             status_port=status_port,
             recordings=record,
-            store_height=file.store_height(me),
-            keys=event_keys(keys, file, me, signer, secret, test_keys=test_keys),
-            failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
+            store_height=consortium_file.store_height(office_id),
+            keys=event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
+            failpoint=Failpoint(failpoint_name) if failpoint_name else None,
             notes_day=not test_keys,
         )
-        identity = StoreIdentity(file.network, me, file.store_key(me))
+
+        identity = StoreIdentity(consortium_file.network, office_id, consortium_file.store_key(office_id))
         if new:
             give_store(keys, config.folder, identity)
         else:
             remember_store(keys, config.folder, identity)
+
     stop_on_signal = _StopOnSignal()
 
-    def ready(node: Node) -> None:
+    def on_ready(node: Node) -> None:
         if config.keys is not None and config.keys.entered and node.standing(0).may_vote:
-            remember_store(keys, config.folder, StoreIdentity(file.network, me, config.keys.entered))
+            remember_store(keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.entered))
         stop_on_signal(node)
 
     try:
         with present(data), configure_process():
-            asyncio.run(run_node(config, identity, log, ready))
+            asyncio.run(run_node(config, identity, log, on_ready))
     except StorageStopped as error:
-        print(escape_controls(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
+        print(escape_controls(f"ipchain: the store of {office_id} failed: {error}"), file=sys.stderr)
         print(f"(exit {error.exit_code})", file=sys.stderr)
         drain_log()
-        # At once: closing a store that failed would write to its disk again.
+        # Exit at once: closing a store that failed would write to its disk again.
         os._exit(error.exit_code)
     return Exit.HELD
 
 
 def _unblock_standard_error() -> Callable[[], None]:
-    """Replace it for good: libraries and the last error write there too. Returns what waits for its reader."""
+    """Replace stderr with a stream that never blocks, and return a function that waits until its output is written.
+
+    The replacement is permanent, because libraries and the final error message write there too.
+    """
     with suppress(OSError):  # a caller in this process may have redirected it
-        if sys.stderr.fileno() == _STANDARD_ERROR:
-            sys.stderr = stream = LogStream(_STANDARD_ERROR)
+        if sys.stderr.fileno() == _STDERR_FILENO:
+            sys.stderr = stream = LogStream(_STDERR_FILENO)
             return atexit.register(stream.drain)
     return sys.stderr.flush
 
@@ -153,18 +164,18 @@ class _StopOnSignal:
     """Stops the office on SIGTERM or SIGINT, also while its store is being reopened."""
 
     def __init__(self) -> None:
-        self._office: Node | None = None
+        self._node: Node | None = None
         self._is_signalled = False
 
-    def __call__(self, office: Node) -> None:
-        """Register the node that runs now."""
-        self._office = office
-        for told in (signal.SIGTERM, signal.SIGINT):
-            asyncio.get_running_loop().add_signal_handler(told, self._end)
+    def __call__(self, node: Node) -> None:
+        """Register the node that is now running, and stop it if a signal has already arrived."""
+        self._node = node
+        for signal_number in (signal.SIGTERM, signal.SIGINT):
+            asyncio.get_running_loop().add_signal_handler(signal_number, self._stop)
         if self._is_signalled:
-            office.stop()
+            node.stop()
 
-    def _end(self) -> None:
+    def _stop(self) -> None:
         self._is_signalled = True
-        if self._office is not None:
-            self._office.stop()
+        if self._node is not None:
+            self._node.stop()
