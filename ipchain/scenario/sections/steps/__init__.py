@@ -1,10 +1,12 @@
-"""The entries under `steps` and `load`. Each verb is one `word.StepWord`, in the module of its subject.
+"""The entries under `steps` and `load` in a scenario file.
 
-Read `word` first.
-Not here: checking times (`times`) and names (`references`), and submitting requests (`ipchain.scenario_driver`).
+Each verb, such as `register` or `assign`, is declared by one `word.StepWord` in the module for its subject, so read
+`word` first. Times and names are checked in `ipchain.scenario.checking`, and requests are submitted by
+`ipchain.scenario_driver`.
 """
 
 from ipchain.scenario.sections.steps.challenges import Challenge, Decide, Examine, Use
+from ipchain.scenario.sections.steps.completion import with_joint_sales, with_played_duties, with_stated_facts
 from ipchain.scenario.sections.steps.crossings import Move, Recognise
 from ipchain.scenario.sections.steps.deposits import Confidential, Death, Deposit, OnDeposit, Prove
 from ipchain.scenario.sections.steps.duties import Pay
@@ -40,9 +42,6 @@ from ipchain.scenario.sections.steps.step import (
     parse_steps,
     request_of,
     step_lines,
-    with_joint_sales,
-    with_played_duties,
-    with_stated_facts,
 )
 from ipchain.scenario.sections.steps.word import KINDS, ON_LEDGER
 

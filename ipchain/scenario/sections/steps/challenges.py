@@ -1,4 +1,8 @@
-"""The steps that attack a right or decide on it: their values, their keys, and the action of each."""
+"""The steps that challenge a right, decide a challenge or an application, or record the use of a mark.
+
+For each verb, this module declares its keys, the struct that they are parsed into, and the ledger action that it
+becomes.
+"""
 
 from datetime import date
 from typing import Final
@@ -17,7 +21,10 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Challenge(Struct, frozen=True):
-    """A party attacks a right in one register. `ground` is one of `rights.items.GROUNDS`."""
+    """A party's challenge to a right in one register.
+
+    `ground` is the type of challenge, one of `rights.items.GROUNDS`. `grounds` are the reasons given, as free text.
+    """
 
     right: RightId
     at_office: OfficeId
@@ -30,7 +37,10 @@ class Challenge(Struct, frozen=True):
 
 @replaceable
 class Decide(Struct, frozen=True):
-    """An office decides the challenge of an earlier step, or else what is pending. `upheld` is against the right."""
+    """An office's decision on the challenge of an earlier step, or else on whatever is pending.
+
+    `upheld` means that the decision goes against the right.
+    """
 
     right: RightId
     at_office: OfficeId
@@ -42,7 +52,7 @@ class Decide(Struct, frozen=True):
 
 @replaceable
 class Examine(Struct, frozen=True):
-    """advertise, grant, refuse: an office publishes or decides an application."""
+    """An office's advertisement, grant or refusal of an application."""
 
     right: RightId
     at_office: OfficeId
@@ -52,7 +62,7 @@ class Examine(Struct, frozen=True):
 
 @replaceable
 class Use(Struct, frozen=True):
-    """An office records that a mark was used. `day` None: on the day of the entry."""
+    """The recordal of a mark's use. A `day` of None means the day of the entry."""
 
     right: RightId
     at_office: OfficeId
@@ -66,28 +76,30 @@ ChallengeAct = Challenge | Decide | Examine | Use
 
 def _check_challenge(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if fields.get("absolute") and fields.get("ground", "invalidity") != "invalidity":
-        said = f"'absolute' is for invalidity, and the ground is {fields['ground']}"
-        context.report.add("E209", details.key_positions["absolute"], said, "take it away")
+        message = f"'absolute' is for invalidity, and the ground is {fields['ground']}"
+        context.report.add("E209", details.key_positions["absolute"], message, "take it away")
 
 
 def _check_decide(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    """A decision is about the right of its challenge."""
-    report, named = context.report, details.leaf("challenge")
-    step = context.steps.get(named.text) if named else None
-    if step is not None and "right" in fields and fields["right"] != step.right and step.right:
-        said = f"'{fields['challenge']}' is about the right '{step.right}'"
-        report.add("E209", details.fields["right"].spot, said, "take 'right' away")
-    elif step is None and "right" not in details.key_positions and not has_errors(report.problems):
-        said = (
-            f"no earlier step of this ledger is called '{named.text}'" if named else "it does not say what is decided"
-        )
-        report.add(
-            "E404" if named else "E203",
-            (named or details).spot,
-            said,
-            "write 'challenge: ...' with the id of an earlier step, or 'right: ...'",
-        )
-    fields.setdefault("right", step.right if step else "")
+    """Check that a decision names a right or an earlier challenge, and that they agree. Fill in the right."""
+    report = context.report
+    reference = details.leaf("challenge")
+    challenge_step = context.steps.get(reference.text) if reference else None
+
+    if challenge_step is not None:
+        right = fields.setdefault("right", challenge_step.right)
+        if challenge_step.right and right != challenge_step.right:
+            message = f"'{fields['challenge']}' is about the right '{challenge_step.right}'"
+            report.add("E209", details.fields["right"].spot, message, "take 'right' away")
+        return
+
+    if "right" not in details.key_positions and not has_errors(report.problems):
+        note = "write 'challenge: ...' with the id of an earlier step, or 'right: ...'"
+        if reference:
+            report.add("E404", reference.spot, f"no earlier step of this ledger is called '{reference.text}'", note)
+        else:
+            report.add("E203", details.spot, "it does not say what is decided", note)
+    fields.setdefault("right", "")
 
 
 _GROUND: Final = OneOf(

@@ -1,4 +1,4 @@
-"""The steps that only make sense between ledgers: `recognise` and `move`."""
+"""The steps that involve two ledgers: `recognise` and `move`."""
 
 from typing import Final
 
@@ -19,9 +19,9 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Recognise(Struct, frozen=True):
-    """An office is shown the entry of a step on another ledger, and enters or refuses it by its own law.
+    """A request that an office recognise an entry of another ledger. The office enters or refuses it under its own law.
 
-    It is shown a licence (`entry_of`) or a decision (`decision_of`).
+    The entry is named by its step: a licence by `entry_of`, a decision by `decision_of`.
     """
 
     at_office: OfficeId
@@ -30,13 +30,13 @@ class Recognise(Struct, frozen=True):
 
     @property
     def source(self) -> str:
-        """The step on the other ledger."""
+        """The id of the step on the other ledger."""
         return self.entry_of or self.decision_of
 
 
 @replaceable
 class Move(Struct, frozen=True):
-    """The record of title to a right goes to an office of another ledger."""
+    """The transfer of a right's record of title to an office of another ledger."""
 
     right: RightId
     at_office: OfficeId

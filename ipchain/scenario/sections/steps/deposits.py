@@ -1,9 +1,10 @@
-"""The steps on deposits, and the confidential text that any entry can bring.
+"""The steps that deposit, publish, erase and prove a text, and the confidential text that any entry can carry.
 
-A text is a deposit, and so stays off the ledger, if it comes with `deposit`, is `erasable`, has an access code or a
-day, or if a later step erases, publishes or proves it. Any other text lies encrypted on the ledger.
+A deposit stays off the ledger, which holds only its fingerprint. A text is a deposit if it comes with the verb
+`deposit`, is `erasable`, has an access code or a term for its release or erasure, or if a later step erases, publishes
+or proves it. Any other confidential text is stored encrypted on the ledger.
 
-Not here: `disclose` (`queries`), and what the acts mean (`ipchain.rights.deposits`).
+The verb `disclose` is in `queries`, and the legal rules are in `ipchain.rights.deposits`.
 """
 
 from dataclasses import dataclass, field
@@ -37,7 +38,10 @@ from ipchain.structs import replaceable
 
 @dataclass(frozen=True, slots=True)
 class Confidential:
-    """A confidential text of an entry, and the offices that may read it. `repr` hides the text."""
+    """The confidential text of an entry, and the offices that may read it. `repr` hides the text.
+
+    A deposit can have an access `code`, and terms after which it is published (`release`) or erased (`erase_after`).
+    """
 
     readers: tuple[OfficeId, ...]
     text: str = field(repr=False)
@@ -49,7 +53,7 @@ class Confidential:
 
 @replaceable
 class Deposit(Struct, frozen=True):
-    """A party has an office date a text, which is in the step's `confidential`."""
+    """A party's request that an office timestamp a text. The text is in `Step.confidential`."""
 
     at_office: OfficeId
     by: PartyId
@@ -59,7 +63,10 @@ class Deposit(Struct, frozen=True):
 
 @replaceable
 class OnDeposit(Struct, frozen=True):
-    """publish, erase: an act on the text of an earlier step. The loader fills in that step's right and office."""
+    """The publication or erasure of the text that the step `contents_of` deposited.
+
+    The loader fills in that step's right and its office (`entered_by`).
+    """
 
     contents_of: str
     at_office: OfficeId
@@ -79,7 +86,7 @@ class Prove(Struct, frozen=True):
 
 @replaceable
 class Death(Struct, frozen=True):
-    """An office notes that the author of a work has died. `day` None: on the day of the entry."""
+    """The recordal of the death of a work's author. A `day` of None means the day of the entry."""
 
     right: RightId
     at_office: OfficeId
@@ -88,13 +95,13 @@ class Death(Struct, frozen=True):
 
 DepositAct = Deposit | OnDeposit | Death
 
-_MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
+_MAX_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
 _READERS: Final = Key("to", ListOf(Scalar("office")), "the offices that may read it, and no others", required=True)
-_TEXT: Final = (
+_TEXT_KEYS: Final = (
     Key("text", Scalar("text"), "the text, of at most 2,000 bytes; no file of a run shows it"),
     Key("withheld", Scalar("whole"), "in place of the text in a run's own files: its length, 1 to 8"),
 )
-_TERMS: Final = (
+_DEPOSIT_TERMS: Final = (
     Key("code", Scalar("text"), "an access code, without which no other office gets it", since=EDITION_2027),
     Key("release", Scalar("legal-term"), "it is published after this time; a design is deferred", since=EDITION_2027),
     Key("erase_after", Scalar("legal-term"), "it is erased after this time", since=EDITION_2027),
@@ -104,7 +111,7 @@ _ERASABLE: Final = Key("erasable", Scalar("yes-no"), "it is a deposit, and stays
 
 CONFIDENTIAL: Final = Key(
     "confidential",
-    Group("confidential", (_READERS, *_TEXT, _ERASABLE, *_TERMS), exclusive=(("text", "withheld"),)),
+    Group("confidential", (_READERS, *_TEXT_KEYS, _ERASABLE, *_DEPOSIT_TERMS), exclusive=(("text", "withheld"),)),
     "a text entered with it that only some offices may read",
     default="none",
     attribute=(),
@@ -114,54 +121,84 @@ CONTENTS_OF: Final = Key("contents_of", Scalar("step"), "the step with the confi
 
 
 def text_in(block: ParsedMapping, report: ProblemReport, *, is_deposit: bool) -> Confidential | None:
-    """The text that these keys give; None if it is invalid."""
+    """Read a confidential text with its readers and terms. Return None if it is missing or invalid."""
     readers = tuple(OfficeId(code) for code in dict.fromkeys(block.values("to", str)))
-    text, withheld = block.get("text", str), block.get("withheld", int)
-    if not {"text", "withheld"} & set(block.key_positions):
-        report.add("E203", block.spot, "it has no text", "write 'text: ...'")
-    elif text is not None and (size := len(text.encode())) > MOST_TEXT_BYTES:
-        said = f"this text has {size:,} bytes; {MOST_TEXT_BYTES:,} are allowed"
-        report.add("E302", block.fields["text"].spot, said, "name a longer document by its digest")
-        return None
-    elif withheld is not None and not 1 <= withheld <= _MOST_BUCKETS:
-        said = f"no text has the length {withheld}"
-        report.add("E302", block.fields["withheld"].spot, said, f"write a number from 1 to {_MOST_BUCKETS}")
-        return None
-    if withheld is not None:
-        text = stand_in(withheld)
+    text = _read_text(block, report)
     if text is None or not (readers or is_deposit):
         return None
-    terms = (block.get("code", str) or "", block.get("release", Term), block.get("erase_after", Term))
-    return Confidential(readers, text, is_deposit or any(terms) or bool(block.get("erasable", bool)), *terms)
+
+    code = block.get("code", str) or ""
+    release = block.get("release", Term)
+    erase_after = block.get("erase_after", Term)
+    stays_off_ledger = any((is_deposit, code, release, erase_after, block.get("erasable", bool)))
+    return Confidential(readers, text, stays_off_ledger, code, release, erase_after)
+
+
+def _read_text(block: ParsedMapping, report: ProblemReport) -> str | None:
+    """Read `text`, or make a placeholder of the length that `withheld` gives. Return None after an error."""
+    if not {"text", "withheld"} & set(block.key_positions):
+        report.add("E203", block.spot, "it has no text", "write 'text: ...'")
+        return None
+
+    text = block.get("text", str)
+    size_bytes = 0 if text is None else len(text.encode())
+    if size_bytes > MOST_TEXT_BYTES:
+        message = f"this text has {size_bytes:,} bytes; {MOST_TEXT_BYTES:,} are allowed"
+        report.add("E302", block.fields["text"].spot, message, "name a longer document by its digest")
+        return None
+
+    buckets = block.get("withheld", int)
+    if buckets is None:
+        return text
+    if not 1 <= buckets <= _MAX_BUCKETS:
+        message = f"no text has the length {buckets}"
+        report.add("E302", block.fields["withheld"].spot, message, f"write a number from 1 to {_MAX_BUCKETS}")
+        return None
+    return stand_in(buckets)
 
 
 def withheld_keys(confidential: Confidential) -> dict[str, str]:
-    """The keys of a text, with the padded length in place of the text.
+    """Format the keys of a confidential text as YAML, with its padded length in place of the text.
 
     A simulation depends only on that length, so the written scenario gives the same trace.
     """
-    withheld = str(buckets_of(confidential.text))
-    return {"to": format_inline_list(confidential.readers), "withheld": withheld, **write_fields(_TERMS, confidential)}
+    padded_length = str(buckets_of(confidential.text))
+    terms = write_fields(_DEPOSIT_TERMS, confidential)
+    return {"to": format_inline_list(confidential.readers), "withheld": padded_length, **terms}
 
 
 def first_dated(top: ParsedMapping) -> set[str]:
-    """The works and secrets that steps deposit, and that neither a filing nor holdings bring to the ledger."""
-    steps = top.blocks("steps")
-    filed = {filing.get("right", str) for step in steps if (filing := step.block("register"))}
-    deposits = (one for step in steps if (one := step.block("deposit")) and "kind" in one.key_positions)
-    # A kind that is not understood has its own error, and may be one of these.
-    dated = (one for one in deposits if one.get("kind", str) in {"work", "secret", None})
-    named = {right for one in dated if (right := one.get("right", str)) and "/" not in right}
-    return set() if "holdings" in top.fields else named - filed
+    """Find the works and trade secrets that a step deposits but no step files.
+
+    The result is empty if the scenario has `holdings`, which may bring these rights to the ledger.
+    """
+    if "holdings" in top.fields:
+        return set()
+
+    filed_rights = set()
+    deposited_rights = set()
+    for step in top.blocks("steps"):
+        if filing := step.block("register"):
+            filed_rights.add(filing.get("right", str))
+
+        deposit = step.block("deposit")
+        if deposit is None or "kind" not in deposit.key_positions:
+            continue
+        # An invalid kind reads as None. It has its own error, and may have meant a work or a secret.
+        is_work_or_secret = deposit.get("kind", str) in {"work", "secret", None}
+        right = deposit.get("right", str)
+        if is_work_or_secret and right and "/" not in right:
+            deposited_rights.add(right)
+    return deposited_rights - filed_rights
 
 
 def _check_deposit(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if fields.get("kind") in {"priority-document", "proof-of-use"} and "right" not in details.key_positions:
-        said = f"a {fields['kind']} belongs to a right"
-        context.report.add("E203", details.fields["kind"].spot, said, "write 'right: ...'")
+        message = f"a {fields['kind']} belongs to a right"
+        context.report.add("E203", details.fields["kind"].spot, message, "write 'right: ...'")
 
 
-_KINDS: Final = OneOf(
+_DEPOSIT_KINDS: Final = OneOf(
     "kind of deposit",
     {
         "document": "any text: a time stamp",
@@ -180,10 +217,10 @@ DEPOSITS: Final = (
             "an office dates a text; only its fingerprint goes on the ledger",
             AT_OFFICE,
             Key("by", Scalar("party"), "who deposits it", required=True),
-            Key("kind", _KINDS, "what it is"),
+            Key("kind", _DEPOSIT_KINDS, "what it is"),
             replace(RIGHT, meaning="its right; a new name for a work or secret", required=False, default="none"),
             replace(_READERS, required=False, default="the depositing office; with a code, any", attribute=()),
-            *(replace(key, attribute=(), since="") for key in (*_TEXT, *_TERMS)),
+            *(replace(key, attribute=(), since="") for key in (*_TEXT_KEYS, *_DEPOSIT_TERMS)),
             exclusive=(("text", "withheld"),),
             check=_check_deposit,
             since=EDITION_2027,

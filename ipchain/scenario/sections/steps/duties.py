@@ -1,4 +1,4 @@
-"""The step `pay`, the royalty of a licence, and which duties a scenario plays."""
+"""Fees and royalties in steps: the verb `pay`, the `royalty` of a licence, and the `fees` of a filing."""
 
 from typing import Final
 
@@ -17,7 +17,11 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Royalty(Struct, frozen=True):
-    """What a licensee pays for each period. `shared` None: as the law says."""
+    """The amount that a licensee pays for each period of length `every`.
+
+    `shared` says whether co-owners share it; None leaves that to the law. `after_end` is how long it continues after
+    the right has ended.
+    """
 
     amount: Money
     every: Term
@@ -26,14 +30,19 @@ class Royalty(Struct, frozen=True):
 
     @property
     def terms(self) -> actions.RoyaltyTerms:
-        """As the ledger writes it."""
-        every, beyond = ((one.years, one.months, one.days) for one in (self.every, self.after_end or Term()))
-        return actions.RoyaltyTerms(*self.amount, every, beyond, self.shared)
+        """The royalty as the ledger stores it."""
+        period = _encode_term(self.every)
+        after_end = _encode_term(self.after_end or Term())
+        return actions.RoyaltyTerms(*self.amount, period, after_end, self.shared)
+
+
+def _encode_term(term: Term) -> tuple[int, int, int]:
+    return term.years, term.months, term.days
 
 
 @replaceable
 class Pay(Struct, frozen=True):
-    """A fee or a royalty is paid. `amount` None: what is due."""
+    """The payment of a fee or a royalty. An `amount` of None pays whatever is due."""
 
     right: RightId
     at_office: OfficeId
@@ -43,15 +52,16 @@ class Pay(Struct, frozen=True):
     to: PartyId | None = None
 
 
-def _check_amount(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_payment(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if "amount" in fields and not fields["amount"].amount:
         context.report.add("E302", details.fields["amount"].spot, "this amount is nothing", "write 1 or more")
     if "to" in fields and fields.get("duty", items.ROYALTY) != items.ROYALTY:
         context.report.add("E209", details.key_positions["to"], "a fee goes to the office", "take 'to' away")
 
 
-def _pay(act: Pay) -> actions.Action:
-    return actions.Pay(act.right, act.duty, PartyId(act.by or ""), *(act.amount or (0, "")), PartyId(act.to or ""))
+def _build_pay_action(act: Pay) -> actions.Action:
+    amount, currency = act.amount or (0, "")
+    return actions.Pay(act.right, act.duty, PartyId(act.by or ""), amount, currency, PartyId(act.to or ""))
 
 
 DUTY_WORDS: Final = OneOf(
@@ -88,7 +98,7 @@ ROYALTY: Final = Key(
             Key("after_end", Scalar("legal-term"), "how long it goes on after the right, where the law allows that"),
         ),
         value=Royalty,
-        check=_check_amount,
+        check=_check_payment,
     ),
     "what the licensee pays",
     default="none",
@@ -106,9 +116,9 @@ PAY: Final = StepWord(
         Key("by", Scalar("party"), "who pays", default="who owes it"),
         Key("amount", Scalar("money"), "how much, with any surcharge", default="what is due"),
         Key("to", Scalar("party"), "the licensor, if the payer has several", default="the first with arrears"),
-        check=_check_amount,
+        check=_check_payment,
         since=EDITION_2027,
     ),
-    action=_pay,
+    action=_build_pay_action,
     outcomes=("final", "refused"),
 )

@@ -1,4 +1,4 @@
-"""The ids of steps, loads, faults and expectations that a file leaves unnamed."""
+"""Generate ids for the steps, loads, faults and expectations that a scenario file leaves unnamed."""
 
 from collections.abc import Iterator, Sequence
 
@@ -6,16 +6,17 @@ from ipchain.scenario.reading.parsed import ParsedMapping
 
 
 def with_ids(blocks: Sequence[ParsedMapping], prefix: str) -> Iterator[tuple[str, ParsedMapping]]:
-    """Each block with its written id, or a generated one such as `step-3`."""
-    taken = {written for block in blocks if (written := block.get("id", str)) is not None}
+    """Yield each block with its written id, or with a generated one such as `step-3`."""
+    written_ids = (block.get("id", str) for block in blocks)
+    taken_ids = {written_id for written_id in written_ids if written_id is not None}
     for number, block in enumerate(blocks, 1):
-        yield block.get("id", str) or generated_id(prefix, number, taken), block
+        yield block.get("id", str) or generated_id(prefix, number, taken_ids), block
 
 
-def generated_id(prefix: str, number: int, taken: set[str]) -> str:
-    """Generate an id that is not in `taken`, and add it there."""
-    made = f"{prefix}-{number}"
-    while made in taken:
-        made += "-x"
-    taken.add(made)
-    return made
+def generated_id(prefix: str, number: int, taken_ids: set[str]) -> str:
+    """Generate an id that is not in `taken_ids`, and add it there."""
+    new_id = f"{prefix}-{number}"
+    while new_id in taken_ids:
+        new_id += "-x"
+    taken_ids.add(new_id)
+    return new_id

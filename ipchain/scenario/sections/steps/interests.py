@@ -1,4 +1,8 @@
-"""The steps that give a third party an interest in a right, or end one: their values, keys and actions."""
+"""The steps that create or end a third party's interest in a right: pledge, seizure, insolvency, end of a licence.
+
+For each verb, this module declares its keys, the struct that they are parsed into, and the ledger action that it
+becomes.
+"""
 
 from datetime import date
 from typing import Final
@@ -25,7 +29,7 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Pledge(Struct, frozen=True):
-    """An owner gives the right as security. The last four attributes are as in `Assign`."""
+    """An owner's pledge of a right as security. `signed`, `consent`, `knew_of` and `ordered` are as in `Assign`."""
 
     right: RightId
     at_office: OfficeId
@@ -40,7 +44,7 @@ class Pledge(Struct, frozen=True):
 
 @replaceable
 class Insolvency(Struct, frozen=True):
-    """An owner is insolvent, and an administrator is appointed."""
+    """The insolvency of the owner named by `of`, and the appointment of an administrator."""
 
     right: RightId
     at_office: OfficeId
@@ -50,7 +54,7 @@ class Insolvency(Struct, frozen=True):
 
 @replaceable
 class OfHolder(Struct, frozen=True):
-    """seize, discharge, end-licence: an interest of `holder` begins or ends."""
+    """The start or end of an interest of `holder`. It serves the verbs seize, discharge and end-licence."""
 
     right: RightId
     at_office: OfficeId
@@ -60,14 +64,15 @@ class OfHolder(Struct, frozen=True):
 InterestAct = Pledge | Insolvency | OfHolder
 
 
-def _pledge(act: Pledge) -> actions.Action:
+def _build_pledge_action(act: Pledge) -> actions.Action:
     return actions.Pledge(
         act.right, act.owner, act.creditor, act.part_of, ordinal(act.signed), act.consent, act.knew_of, act.ordered
     )
 
 
-def _of_holder(verb: str, meaning: str, key: str, who: str) -> Key:
-    holder = Key(key, Scalar("party"), who, required=True, attribute="holder")
+def _declare_holder_verb(verb: str, meaning: str, holder_key: str, holder_meaning: str) -> Key:
+    """Declare a verb that is parsed into `OfHolder`. The scenario names the holder under `holder_key`."""
+    holder = Key(holder_key, Scalar("party"), holder_meaning, required=True, attribute="holder")
     return dataclass_key(verb, OfHolder, meaning, RIGHT, AT_OFFICE, holder, since=EDITION_2027)
 
 
@@ -88,10 +93,10 @@ INTERESTS: Final = (
             ORDERED,
             since=EDITION_2027,
         ),
-        action=_pledge,
+        action=_build_pledge_action,
     ),
     StepWord(
-        _of_holder("seize", "a creditor seizes a right; dealings need its consent", "by", "the creditor"),
+        _declare_holder_verb("seize", "a creditor seizes a right; dealings need its consent", "by", "the creditor"),
         action=lambda act: actions.Seize(act.right, act.holder),
     ),
     StepWord(
@@ -108,11 +113,15 @@ INTERESTS: Final = (
         action=lambda act: actions.Insolvency(act.right, act.of, act.administrator),
     ),
     StepWord(
-        _of_holder("discharge", "a pledge, a seizure or an insolvency ends", "by", "the creditor or administrator"),
+        _declare_holder_verb(
+            "discharge", "a pledge, a seizure or an insolvency ends", "by", "the creditor or administrator"
+        ),
         action=lambda act: actions.Discharge(act.right, act.holder),
     ),
     StepWord(
-        _of_holder("end-licence", "a party's licences end, and their sub-licences", "licensee", "whose licences"),
+        _declare_holder_verb(
+            "end-licence", "a party's licences end, and their sub-licences", "licensee", "whose licences"
+        ),
         action=lambda act: actions.EndLicence(act.right, act.holder),
     ),
 )

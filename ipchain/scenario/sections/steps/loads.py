@@ -1,4 +1,4 @@
-"""The entries under `load`: background traffic."""
+"""The entries under `load` in a scenario: background traffic of generated or replayed requests."""
 
 from collections.abc import Iterator
 from fractions import Fraction
@@ -37,9 +37,10 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Load(Struct, frozen=True):
-    """Background traffic on rights of one kind. `model` says when requests arrive; it may name a plugin.
+    """Background traffic on rights of one kind. `model` is the arrival process, and may name a plugin.
 
-    `rate` is in requests per second, exact: per office, or over all offices together when `shared`.
+    `rate` is in requests per second: per office, or over all offices together if `shared`. `replay` is the path of a
+    table of acts to replay, and `acts` are its rows. `load_shape` declares the keys from `mix` on.
     """
 
     id: str
@@ -63,25 +64,31 @@ class Load(Struct, frozen=True):
 
     @property
     def renews(self) -> bool:
-        """True if some of its requests are renewals."""
-        return self.renewals is not None or "renew" in {*dict(self.mix), *(act.verb for act in self.acts)}
+        """Whether some of the requests are renewals."""
+        if self.renewals is not None or "renew" in dict(self.mix):
+            return True
+        return any(act.verb == "renew" for act in self.acts)
 
     @property
     def peak_rate(self) -> Fraction:
-        """The highest of its rates."""
+        """The highest rate that the load reaches."""
         return max((self.rate, *(change.rate for change in self.changes)))
 
     @property
     def replay_us(self) -> Micros:
-        """How long its acts take at its rate."""
-        return int(len(self.acts) * 1_000_000 / (self.rate * (1 if self.shared else len(self.at_offices))))
+        """The time that replaying `acts` takes at the load's rate."""
+        total_rate = self.rate if self.shared else self.rate * len(self.at_offices)
+        return int(len(self.acts) * 1_000_000 / total_rate)
 
     def phases(self) -> Iterator[tuple[Micros, Micros, Fraction, Fraction]]:
-        """Start and end of each stretch of time between changes, and the rates at both."""
-        start_us, rate = self.from_us, self.rate
+        """Yield each period between changes of the rate, as (start, end, rate at the start, rate at the end)."""
+        start_us = self.from_us
+        rate = self.rate
         for change in self.changes:
-            yield start_us, change.at_us, rate, change.rate if change.ramp else rate
-            start_us, rate = change.at_us, change.rate
+            end_rate = change.rate if change.ramp else rate
+            yield start_us, change.at_us, rate, end_rate
+            start_us = change.at_us
+            rate = change.rate
         yield start_us, self.until_us, rate, rate
 
 
@@ -127,17 +134,17 @@ LOAD: Final = Group(
 
 
 def parse_load(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Load, ...]:
-    """The valid entries of background load in file order."""
+    """Parse the valid entries under `load`, in file order."""
     defaults = {"at_offices": context.offices, "shared": False, "from_us": 0, "until_us": duration_us}
     loads = (
-        build(LOAD, block, context, id=name, line=block.position_of("register").line, **defaults)
-        for name, block in with_ids(top.blocks("load"), "load")
+        build(LOAD, block, context, id=load_id, line=block.position_of("register").line, **defaults)
+        for load_id, block in with_ids(top.blocks("load"), "load")
     )
     return tuple(filter(None, loads))
 
 
 def load_lines(load: Load) -> Iterator[Line]:
-    """One entry of background load as lines of a scenario file."""
+    """Write one entry under `load` as lines of a scenario file."""
     texts = write_fields(LOAD.fields, load)
     if not load.shared:
         del texts["share"]

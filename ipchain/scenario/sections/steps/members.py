@@ -1,4 +1,4 @@
-"""The steps of the consortium itself: motions, votes, keys, stores, upgrades and refoundings."""
+"""The steps that govern and operate the consortium: motions, votes, key rotation, new stores, upgrades, refounding."""
 
 from collections.abc import Mapping, Sequence
 from types import MappingProxyType
@@ -46,9 +46,9 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Propose(Struct, frozen=True):
-    """An office puts a motion to the consortium; on the ledger the motion is called like the step.
+    """A motion that an office puts to the consortium. On the ledger, the motion has the id of its step.
 
-    `open_for_us` is how long votes can be cast; 0: as the rule for this kind of decision says.
+    `open_for_us` is the voting period; 0 means the period of the rule for this kind of decision.
     """
 
     at_office: OfficeId
@@ -81,7 +81,7 @@ class NewStore(Struct, frozen=True):
 
 @replaceable
 class UpgradeOffice(Struct, frozen=True):
-    """An office learns to read the schemas up to `version`. Until its first such step it reads only older ones."""
+    """An upgrade of one office to read the schemas up to `version`. Before its first, it reads only older schemas."""
 
     at_office: OfficeId
     version: int
@@ -89,13 +89,13 @@ class UpgradeOffice(Struct, frozen=True):
 
 @replaceable
 class Refound(Struct, frozen=True):
-    """An office uses the emergency clause: the ledger goes on with these members."""
+    """An office's use of the emergency clause, after which the ledger continues with these members."""
 
     at_office: OfficeId
     members: tuple[OfficeId, ...]
 
 
-_NEEDED: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
+_REQUIRED_KEYS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
     {
         "admit-office": ("office",),
         "expel-office": ("office",),
@@ -109,41 +109,73 @@ _NEEDED: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
 )
 """The required keys of each kind of decision."""
 
-_ALSO: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
+_OPTIONAL_KEYS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
     {"change-weight": ("chamber",), "change-rules": ("rule",)}
 )
-"""The optional keys."""
+"""The optional keys of each kind of decision."""
 
-_OF_A_LINK: Final = ("notaries", "signatures")
+_LINK_SETTING_KEYS: Final = ("notaries", "signatures")
 
-_OF_ANY: Final = ("at_office", "decision", "open_for")
+_COMMON_KEYS: Final = ("at_office", "decision", "open_for")
 
 
 def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
-    office, kind = details.get("at_office", str), details.get("decision", str)
+    """Read the motion under `propose`. Return None if it is invalid."""
+    office = details.get("at_office", str)
+    kind = details.get("decision", str)
     if office is None or kind is None:
         return None
     assert context.constitution is not None
-    if about := [key for key in ABOUT_A_LINK if key in details.key_positions and kind == "upgrade"]:
-        name = details.get(about[0], str)
-        _keys(details, kind, about[:1], context.report)
-        period_us = read_value(OPEN_FOR, details, context) or 0
-        return None if name is None else Propose(OfficeId(office), draft(about[0], name), period_us)
-    open_for_us = read_value(OPEN_FOR, details, context) or 0
-    if kind == "upgrade" and {"link", *_OF_A_LINK} & details.key_positions.keys():
-        changed = [key for key in _OF_A_LINK if key in details.key_positions] or ["signatures"]
-        _keys(details, kind, ("link", *changed), context.report)
-        change = read_fields([key for key in PROPOSE.fields if key.key in {"link", *changed}], details, context)
-        return (
-            Propose(OfficeId(office), Upgrade(LinkChange(**change).version), open_for_us) if "link" in change else None
-        )
-    if kind == "upgrade" and (named := [key for key in ("endorse", "from_block") if key in details.key_positions]):
-        _keys(details, kind, named if "endorse" in named else ("version", *named), context.report)
+
+    draft_keys = _list_written_keys(details, ABOUT_A_LINK)
+    if kind == "upgrade" and draft_keys:
+        content: Content | None = _read_link_draft(details, draft_keys[0], context.report)
+        open_for_us = read_value(OPEN_FOR, details, context) or 0
+    else:
+        open_for_us = read_value(OPEN_FOR, details, context) or 0
+        if kind == "upgrade":
+            content = _read_upgrade(details, context)
+        else:
+            _keys(details, kind, _REQUIRED_KEYS[kind], context.report)
+            content = _read_motion_content(details, kind, context.constitution, context.report)
+    return None if content is None else Propose(OfficeId(office), content, open_for_us)
+
+
+def _list_written_keys(details: ParsedMapping, keys: Sequence[str]) -> list[str]:
+    return [key for key in keys if key in details.key_positions]
+
+
+def _read_link_draft(details: ParsedMapping, key: str, report: ProblemReport) -> Upgrade | None:
+    """Read a motion with the key `reopens` or `releases`, which only the run can complete."""
+    _keys(details, "upgrade", (key,), report)
+    name = details.get(key, str)
+    return None if name is None else draft(key, name)
+
+
+def _read_upgrade(details: ParsedMapping, context: Context) -> Upgrade | None:
+    """Read an upgrade, which changes a link, changes the ledger's settings, or names a version."""
+    link_keys = _list_written_keys(details, _LINK_SETTING_KEYS)
+    if link_keys or "link" in details.key_positions:
+        return _read_link_change(details, link_keys or ["signatures"], context)
+
+    if setting_keys := _list_written_keys(details, ("endorse", "from_block")):
+        required_keys = setting_keys if "endorse" in setting_keys else ["version", *setting_keys]
+        _keys(details, "upgrade", required_keys, context.report)
         settings = proposed_settings(details, context)
-        return None if settings is None else Propose(OfficeId(office), Upgrade(settings.version), open_for_us)
-    _keys(details, kind, _NEEDED[kind], context.report)
-    content = _content(details, cast("DecisionKind", kind), context.constitution, context.report)
-    return Propose(OfficeId(office), content, open_for_us) if content is not None else None
+        return None if settings is None else Upgrade(settings.version)
+
+    _keys(details, "upgrade", _REQUIRED_KEYS["upgrade"], context.report)
+    version = details.get("version", str)
+    return None if version is None else Upgrade(version)
+
+
+def _read_link_change(details: ParsedMapping, changed_keys: Sequence[str], context: Context) -> Upgrade | None:
+    required_keys = ("link", *changed_keys)
+    _keys(details, "upgrade", required_keys, context.report)
+    fields = read_fields([key for key in PROPOSE.fields if key.key in required_keys], details, context)
+    if "link" not in fields:
+        return None
+    return Upgrade(LinkChange(**fields).version)
 
 
 def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> None:
@@ -156,30 +188,29 @@ def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> Non
         fields.pop("ballots", None)
 
 
-def _keys(details: ParsedMapping, kind: str, needed: Sequence[str], report: ProblemReport) -> None:
+def _keys(details: ParsedMapping, kind: str, required_keys: Sequence[str], report: ProblemReport) -> None:
     """Report missing and irrelevant keys of a motion."""
-    for key in needed:
+    for key in required_keys:
         if key not in details.key_positions:
-            field = PROPOSE.field(key)
-            meaning = field.meaning.removeprefix(f"for {kind}: ") if field else ""
+            declaration = PROPOSE.field(key)
+            meaning = declaration.meaning.removeprefix(f"for {kind}: ") if declaration else ""
             report.add("E203", details.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
-    for key, head in details.key_positions.items():
-        if key not in (*_OF_ANY, *needed, *_ALSO.get(kind, ())):
-            report.add("E209", head, f"'{key}' says nothing about '{kind}'", "take it away")
+    for key, position in details.key_positions.items():
+        if key not in (*_COMMON_KEYS, *required_keys, *_OPTIONAL_KEYS.get(kind, ())):
+            report.add("E209", position, f"'{key}' says nothing about '{kind}'", "take it away")
 
 
-def _content(
-    details: ParsedMapping, kind: DecisionKind, constitution: Constitution, report: ProblemReport
+def _read_motion_content(
+    details: ParsedMapping, kind: str, constitution: Constitution, report: ProblemReport
 ) -> Content | None:
+    """Read what a motion other than an upgrade would change. Return None if a value is missing or invalid."""
     if kind == "change-rules":
-        return _change_of_rules(details, constitution, report)
-    if kind == "upgrade":
-        version = details.get("version", str)
-        return Upgrade(version) if version is not None else None
-    named = details.get("office", str)
-    if named is None:
+        return _read_rule_change(details, constitution, report)
+
+    office_code = details.get("office", str)
+    if office_code is None:
         return None
-    office = OfficeId(named)
+    office = OfficeId(office_code)
     match kind:
         case "admit-office":
             return AdmitOffice(office)
@@ -190,43 +221,47 @@ def _content(
         case "readmit-office":
             return ReadmitOffice(office)
         case "change-weight":
-            weight, chamber = details.get("weight", int), details.get("chamber", str)
-            return ChangeWeight(office, weight, chamber or "weights") if weight is not None else None
-        case "revoke-entry":
-            return None  # not available yet, already reported
+            weight = details.get("weight", int)
+            chamber = details.get("chamber", str) or "weights"
+            return None if weight is None else ChangeWeight(office, weight, chamber)
+        case _:
+            return None  # `revoke-entry` is not available yet, which has been reported
 
 
-def _change_of_rules(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
+def _read_rule_change(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
+    """Read a motion to change a voting rule. The keys that `becomes` omits keep their values from `constitution`."""
     becomes = details.block("becomes")
     if becomes is None:
         return None
     if not becomes.key_positions:
         report.add("E203", becomes.spot, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
-    named = details.get("rule", str) or ALL_DECISIONS
-    kind = "" if named == ALL_DECISIONS else named
-    before = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
-    rule = rule_from(becomes, before, constitution.members, report)
+
+    rule_name = details.get("rule", str) or ALL_DECISIONS
+    kind = "" if rule_name == ALL_DECISIONS else rule_name
+    old_rule = constitution.rule_for(cast("DecisionKind", kind)) if kind else constitution.default
+    rule = rule_from(becomes, old_rule, constitution.members, report)
+
     values = (kind, *rule.quota.as_integer_ratio(), rule.quota_of, rule.more_than, rule.veto, rule.period_us)
-    if rule.present or before.present:
+    if rule.present or old_rule.present:  # `present` is the quorum
         return ChangeRulesWithQuorum(*values, rule.present.as_integer_ratio())
     return ChangeRules(*values)
 
 
-_SIGNING: Final = {
+_SIGNING_ROLES: Final = {
     "event": "signs entries, and holds from the next block on",
     "consensus": "signs votes, and holds from the next epoch on; under 'hub' it cannot change",
 }
-KEY_ROLE: Final = Key("role", OneOf("key of an office", _SIGNING, value=KeyRole), "which of its keys")
-_CHANGED_ROLE: Final = Key(
+KEY_ROLE: Final = Key("role", OneOf("key of an office", _SIGNING_ROLES, value=KeyRole), "which of its keys")
+_ROTATED_ROLE: Final = Key(
     "role",
     OneOf(
         "key that changes",
-        {**_SIGNING, "recovery": "replaces and revokes the others, once they are lost or stolen"},
+        {**_SIGNING_ROLES, "recovery": "replaces and revokes the others, once they are lost or stolen"},
         value=KeyRole,
     ),
     "which of its keys",
 )
-_MEMBER: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
+_MEMBER_KEYS: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
 
 RESULTS: Final = OneOf(
     "result of a vote",
@@ -260,7 +295,7 @@ MEMBERS: Final = (
     StepWord(
         Key(
             "join",
-            Group("join", _MEMBER),
+            Group("join", _MEMBER_KEYS),
             "an office becomes a member; by a vote: 'propose' with 'admit-office'",
             unavailable=True,
         )
@@ -268,14 +303,14 @@ MEMBERS: Final = (
     StepWord(
         Key(
             "leave",
-            Group("leave", _MEMBER),
+            Group("leave", _MEMBER_KEYS),
             "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
             unavailable=True,
         )
     ),
     StepWord(
         dataclass_key(
-            "rotate-key", RotateKey, "an office gets a new key; the old one agrees", AT_OFFICE, _CHANGED_ROLE
+            "rotate-key", RotateKey, "an office gets a new key; the old one agrees", AT_OFFICE, _ROTATED_ROLE
         ),
         outcomes=("final", "refused"),
     ),

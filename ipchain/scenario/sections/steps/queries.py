@@ -1,4 +1,7 @@
-"""The steps that ask an office: `certify`, `verify`, `disclose` and `query`. Only goods and deposits get an entry."""
+"""The steps that ask an office for information: `certify`, `verify`, `disclose` and `query`.
+
+They leave no entry on the ledger, unless they concern a batch of goods or a deposit.
+"""
 
 from typing import Final
 
@@ -22,9 +25,9 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Certify(Struct, frozen=True):
-    """An office issues a certificate of the newest entry on a right, from its own copy of the ledger.
+    """A request for a certificate of the newest entry on a right, issued from the office's own copy of the ledger.
 
-    With `goods` it first enters that this batch passes from `by` to `to`, and certifies that entry.
+    With `goods`, the office first enters that this batch passes from `by` to `to`, and certifies that entry.
     """
 
     right: RightId
@@ -36,7 +39,7 @@ class Certify(Struct, frozen=True):
 
 @replaceable
 class Verify(Struct, frozen=True):
-    """An office checks a certificate by itself, without asking the office that issued it."""
+    """An office's verification of a certificate, without contacting the office that issued it."""
 
     certificate_of: str
     at_office: OfficeId
@@ -63,11 +66,17 @@ class Query(Struct, frozen=True):
 
 
 def _check_goods(_fields: Fields, details: ParsedMapping, context: Context) -> None:
-    written = details.key_positions
-    if "goods" in written and "to" not in written:
-        context.report.add("E203", written["goods"], "it does not say who gets the goods", "write 'to: ...'")
-    if "goods" not in written and (keys := sorted({"to", "from"} & set(written))):
-        context.report.add("E203", written[keys[0]], f"'{keys[0]}' needs a batch of goods", "write 'goods: batch-1'")
+    """Check that `goods` comes with a recipient, and that `to` and `from` come with `goods`."""
+    positions = details.key_positions
+    if "goods" in positions:
+        if "to" not in positions:
+            context.report.add("E203", positions["goods"], "it does not say who gets the goods", "write 'to: ...'")
+        return
+
+    for key in ("from", "to"):
+        if key in positions:
+            context.report.add("E203", positions[key], f"'{key}' needs a batch of goods", "write 'goods: batch-1'")
+            return
 
 
 _LATEST: Final = Key(

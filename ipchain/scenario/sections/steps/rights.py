@@ -1,6 +1,7 @@
-"""The steps that file, sell, license and keep up a right: their values, their keys, and the action of each.
+"""The steps that file, assign, license and maintain a right.
 
-Not here: what an act means (`ipchain.rights.acts`).
+For each verb, this module declares its keys, the struct that they are parsed into, and the ledger action that it
+becomes. The legal rules for these actions are in `ipchain.rights.acts`.
 """
 
 from datetime import date
@@ -41,7 +42,11 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Register(Struct, frozen=True):
-    """A right is filed at an office. The loader fills in the `duties` and `awaits` that the steps play, by office."""
+    """The filing of a right at an office.
+
+    The loader fills in two fields from other steps, each as pairs with an office: `duties` are the fees and
+    declarations that the ledger tracks, and `awaits` the advertisements and grants that have a step of their own.
+    """
 
     right: RightId
     kind: Kind
@@ -61,9 +66,9 @@ class Register(Struct, frozen=True):
 
 @replaceable
 class Extend(Struct, frozen=True):
-    """A right is extended to further offices, each of which answers for its own register.
+    """The extension of a right to further offices, each of which decides for its own register.
 
-    The loader fills in `awaits` and `homes`.
+    The loader fills in `awaits`, as in `Register`, and `homes`: the home states of holders whom a treaty may exclude.
     """
 
     right: RightId
@@ -77,11 +82,13 @@ class Extend(Struct, frozen=True):
 
 @replaceable
 class Assign(Struct, frozen=True):
-    """The owner hands over the right, a share of it, or some of its goods (Nice classes).
+    """The assignment of a right, of a share in it, or of some of its goods (`part_of`, as Nice classes).
 
-    `signed` is the day of the contract (None: the day on which it is handed in); `deal` names what it is a part of.
-    `knew_of` is the step of an earlier deal that the buyer knew. `ordered`: a court orders it. `together` are the other
-    rights that its deal sells between the same parties; the loader fills them in, and `homes`.
+    `signed` is the date of the contract; None means the day of submission. `deal` names the deal that the step belongs
+    to. `knew_of` is the step of an earlier dealing of which the assignee had notice. `ordered` means by court order.
+
+    The loader fills in `together`, the other rights that the deal assigns between the same parties, and `homes`, as in
+    `Extend`.
     """
 
     right: RightId
@@ -104,9 +111,10 @@ class Assign(Struct, frozen=True):
 
 @replaceable
 class License(Struct, frozen=True):
-    """The owner, or a licensee by sub-licence, allows use in a territory for a term (None: as long as the right).
+    """A licence from the owner, or a sub-licence from a licensee, for a territory.
 
-    `part_of` are the goods (Nice classes, empty: all); `signed` to `ordered` are as in `Assign`.
+    A `term` of None lasts as long as the right. `part_of` lists the licensed Nice classes; empty means all. `signed`,
+    `deal`, `consent`, `knew_of` and `ordered` are as in `Assign`.
     """
 
     right: RightId
@@ -128,7 +136,10 @@ class License(Struct, frozen=True):
 
 @replaceable
 class Simple(Struct, frozen=True):
-    """record, renew, restore, surrender, correct, oppose, freeze, unfreeze: an act, its grounds, and who asks."""
+    """An act that needs little more than a right, its grounds and the requesting party (`by`).
+
+    It serves the verbs record, renew, restore, surrender, correct, oppose, freeze and unfreeze.
+    """
 
     right: RightId
     at_office: OfficeId
@@ -216,7 +227,7 @@ _ROUTES: Final = OneOf(
 _DOCUMENTS: Final = Key("documents", ListOf(Scalar("text")), "attached documents", default="none")
 _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its steps, or none", default="none")
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
-_SIMPLE: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
+_SIMPLE_KEYS: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
 
 FILINGS_AND_DEALINGS: Final = (
     StepWord(
@@ -327,7 +338,7 @@ UPKEEP: Final = (
         action=lambda act: actions.Record(act.right),
     ),
     StepWord(
-        dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE),
+        dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE_KEYS),
         action=lambda act: actions.Renew(act.right),
     ),
     StepWord(
@@ -335,30 +346,30 @@ UPKEEP: Final = (
             "restore",
             Simple,
             "an office restores a right that has lapsed, or else the priority that its filing missed",
-            *_SIMPLE,
+            *_SIMPLE_KEYS,
             since=EDITION_2027_02,
         ),
         action=lambda act: actions.Restore(act.right),
         outcomes=("final", "refused"),
     ),
     StepWord(
-        dataclass_key("surrender", Simple, "a right is given up", *_SIMPLE, NEW_PART_OF, CONSENT, ORDERED),
+        dataclass_key("surrender", Simple, "a right is given up", *_SIMPLE_KEYS, NEW_PART_OF, CONSENT, ORDERED),
         action=lambda act: actions.Surrender(act.right, PartyId(act.by or ""), act.part_of, act.consent, act.ordered),
     ),
     StepWord(
-        dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE),
+        dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE_KEYS),
         action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
     ),
     StepWord(
-        dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE, NEW_PART_OF),
+        dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE_KEYS, NEW_PART_OF),
         action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds, act.part_of),
     ),
     StepWord(
-        dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE),
+        dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE_KEYS),
         action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
     StepWord(
-        dataclass_key("unfreeze", Simple, "dealings with a right are free again", *_SIMPLE),
+        dataclass_key("unfreeze", Simple, "dealings with a right are free again", *_SIMPLE_KEYS),
         action=lambda act: actions.Unfreeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
 )

@@ -1,10 +1,13 @@
-"""A step: the table `STEP` of all verbs, reading and writing a step, and its request to an office."""
+"""A step of a scenario: one action, such as a filing or a vote, and the time at which it is due.
+
+This module collects the verbs from the other modules of the package into `STEP`. It parses steps, writes them back as
+YAML, and builds the request that a step submits to its office.
+"""
 
 import dataclasses
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from itertools import accumulate
-from typing import TYPE_CHECKING, Final, Literal
+from typing import TYPE_CHECKING, Final, Literal, cast
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,16 +16,11 @@ from ipchain.governance.motions import (
     Motion,
     Upgrade,
 )
-from ipchain.names import Micros, OfficeId, PartyId, RightId
+from ipchain.names import Micros, OfficeId, PartyId
 from ipchain.office.confidential_request import ConfidentialRequest, confidential_request, deposit_request
-from ipchain.rights import clauses
 from ipchain.rights.actions import DEPOSIT_VERBS, HandOver, Received, encode_action
 from ipchain.rights.clauses import EDITION_2027
-from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE
-from ipchain.rights.law import TABLES, law_in
 from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.parts import ADVERTISE, GRANT
-from ipchain.rights.patent import PATENT
 from ipchain.scenario.reading.binding import (
     Choice,
     Context,
@@ -37,10 +35,10 @@ from ipchain.scenario.reading.binding import (
     write_value,
 )
 from ipchain.scenario.reading.figures import term_text
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.governance import OPEN_FOR, motion
 from ipchain.scenario.sections.identities import ENROL, MERGE, SPLIT, Correction, Enrol, holder_request
-from ipchain.scenario.sections.steps.challenges import DECISIONS, ChallengeAct, Examine
+from ipchain.scenario.sections.steps.challenges import DECISIONS, ChallengeAct
 from ipchain.scenario.sections.steps.crossings import CROSSINGS, Move, Recognise
 from ipchain.scenario.sections.steps.deposits import (
     CONFIDENTIAL,
@@ -72,7 +70,6 @@ from ipchain.scenario.sections.steps.rights import (
     FILINGS_AND_DEALINGS,
     UPKEEP,
     Assign,
-    Extend,
     License,
     Register,
     TitleAct,
@@ -87,9 +84,9 @@ if TYPE_CHECKING:
 
 @replaceable
 class Jump(Struct, frozen=True):
-    """The legal calendar moves on while the network is idle: `to` a day, or else `by` a term.
+    """An advance of the legal calendar while the network is idle: `to` a day, or else `by` a term.
 
-    Beside `to`, `by` is how far that is if the steps take no time.
+    If `to` is set, `by` is the distance to that day, assuming that the steps take no time.
     """
 
     by: Term
@@ -119,17 +116,19 @@ StepAction = (
 Verb = str
 """A key of `WORDS`."""
 Reaches = Literal["submitted", "accepted", "final", "sent", "taken", "known"]
+"""The stages of a step that a later step can wait for. `REACHES` explains each."""
 
 BETWEEN_LEDGERS: Final = ("sent", "taken", "known")
-"""The marks that no single ledger sees."""
+"""The stages that no single ledger can observe."""
 
 
 @replaceable
 class Step(Struct, frozen=True):
-    """One action. It is due at `at_us`, or when the step `after` has reached the state `reaches`.
+    """One action. It is due at `at_us`, or when the step `after` has reached the stage `reaches`.
 
-    If the file gives neither, `after` is the previous step, and the first step is due at once. With `by_thief`, the
-    thief of the office's event key submits it.
+    If the file gives neither, `after` is the previous step, and the first step is due at once. `say` is the caption in
+    the report, `why` the legal basis, and `line` the step's line in the file. With `by_thief`, the thief of the
+    office's event key submits the step.
     """
 
     id: str
@@ -148,180 +147,114 @@ class Step(Struct, frozen=True):
 
     @property
     def readers(self) -> tuple[OfficeId, ...]:
-        """Who may read the confidential text that comes with it; empty where there is none."""
+        """The offices that may read the step's confidential text; empty if it has none."""
         return () if self.confidential is None else self.confidential.readers
 
     @property
     def is_deposit(self) -> bool:
-        """True if it brings a text that stays off the ledger."""
+        """Whether the step has a confidential text that stays off the ledger."""
         return self.confidential is not None and self.confidential.is_deposit
 
     @property
     def office(self) -> OfficeId:
-        """The office that is asked; empty if there is none, or several."""
+        """The office that receives the request; empty if there is none, or several."""
         return OfficeId(getattr(self.act, "at_office", ""))
 
     @property
     def right(self) -> str:
-        """The right that it names; empty if there is none."""
+        """The id of the right that the step names; empty if there is none."""
         return getattr(self.act, "right", "")
 
     @property
     def proposed_version(self) -> str:
-        """The version, law or setting of its motion for an upgrade; empty for any other step."""
+        """The version, law or setting that the step proposes as an upgrade; empty for any other step."""
         content = self.act.content if isinstance(self.act, Propose) else None
         return content.version if isinstance(content, Upgrade) else ""
 
     @property
     def deal(self) -> str:
-        """The deal it belongs to; empty if there is none."""
+        """The deal that the step belongs to; empty if there is none."""
         return self.act.deal if isinstance(self.act, Assign | License) else ""
 
 
 def confidential_of(step: ParsedMapping, report: ProblemReport) -> Confidential | None:
-    """The confidential text of a step; None if it is absent or invalid."""
+    """Parse the confidential text of a step. Return None if it is absent or invalid.
+
+    The key `confidential` can be beside the verb or nested under it. A deposit has its text directly under the verb.
+    """
     details = step.block(step.word)
-    inner = details if details is not None and "confidential" in details.key_positions else None
-    place, is_deposit = inner or step, step.word == "deposit"
-    block = place.block("confidential")
+    is_deposit = step.word == "deposit"
+    nested_parent = details if details is not None and "confidential" in details.key_positions else None
+    parent = nested_parent or step
+
+    block = parent.block("confidential")
     if block is None:
-        return text_in(details, report, is_deposit=True) if is_deposit and details else None
-    spot = place.key_positions["confidential"]
-    if is_deposit or (inner and "confidential" in step.key_positions):
-        report.add("E209", spot, "this step has a text already", "take 'confidential' away here")
-    elif WORDS[step.word].action is None or step.word in DEPOSIT_VERBS:
-        said = f"a step with '{step.word}' enters nothing that could be confidential"
-        report.add("E209", spot, said, "put it beside register, assign or license")
-    elif step.get("signed_by", str) == "thief":
-        said = "a thief of the event key has no key for confidential texts"
-        report.add("E209", spot, said, "take 'confidential' or 'signed_by' away")
-    else:
-        return text_in(block, report, is_deposit=False)
-    return None
+        if is_deposit and details:
+            return text_in(details, report, is_deposit=True)
+        return None
+
+    position = parent.key_positions["confidential"]
+    if is_deposit or (nested_parent and "confidential" in step.key_positions):
+        report.add("E209", position, "this step has a text already", "take 'confidential' away here")
+        return None
+    if WORDS[step.word].action is None or step.word in DEPOSIT_VERBS:
+        message = f"a step with '{step.word}' enters nothing that could be confidential"
+        report.add("E209", position, message, "put it beside register, assign or license")
+        return None
+    if step.get("signed_by", str) == "thief":
+        message = "a thief of the event key has no key for confidential texts"
+        report.add("E209", position, message, "take 'confidential' or 'signed_by' away")
+        return None
+    return text_in(block, report, is_deposit=False)
 
 
 def with_deposits(steps: Sequence[Step]) -> tuple[Step, ...]:
-    """The steps, where a text that a step needs off the ledger is a deposit, and each act on one knows its place."""
-    by_id = {step.id: step for step in steps}
-    needed = {
+    """Mark the confidential texts that other steps need off the ledger as deposits.
+
+    The depositing office becomes a reader of its deposit. A step that publishes or erases a deposit gets the right and
+    the office of the depositing step.
+    """
+    steps_by_id = {step.id: step for step in steps}
+    depositing_ids = {
         step.act.contents_of
         for step in steps
         if isinstance(step.act, OnDeposit | Prove) or (isinstance(step.act, Disclose) and step.act.code)
     }
 
-    def completed(step: Step) -> Step:
-        act, text = step.act, step.confidential
-        if text is not None and (text.is_deposit or step.id in needed):
-            readers = tuple(dict.fromkeys((step.office, *text.readers)))
-            return replace(step, confidential=dataclasses.replace(text, readers=readers, is_deposit=True))
-        if isinstance(act, OnDeposit) and (source := by_id.get(act.contents_of)):
-            return replace(step, act=replace(act, right=source.right, entered_by=source.office))
+    def resolve(step: Step) -> Step:
+        confidential = step.confidential
+        if confidential is not None and (confidential.is_deposit or step.id in depositing_ids):
+            readers = tuple(dict.fromkeys((step.office, *confidential.readers)))
+            return replace(step, confidential=dataclasses.replace(confidential, readers=readers, is_deposit=True))
+
+        act = step.act
+        if isinstance(act, OnDeposit) and act.contents_of in steps_by_id:
+            depositing_step = steps_by_id[act.contents_of]
+            return replace(step, act=replace(act, right=depositing_step.right, entered_by=depositing_step.office))
         return step
 
-    return tuple(map(completed, steps))
+    return tuple(map(resolve, steps))
 
 
 def deals_of(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
-    """The step ids of each deal, in file order.
+    """Group the ids of the steps by deal, in file order.
 
     A deal is only a name that its steps share. Each office decides its own entry, so a deal can end half-done.
     """
-    found: dict[str, list[str]] = {}
+    ids_by_deal: dict[str, list[str]] = {}
     for step in steps:
         if step.deal:
-            found.setdefault(step.deal, []).append(step.id)
-    return {deal: tuple(ids) for deal, ids in found.items()}
+            ids_by_deal.setdefault(step.deal, []).append(step.id)
+    return {deal: tuple(ids) for deal, ids in ids_by_deal.items()}
 
 
-def with_joint_sales(steps: Sequence[Step]) -> tuple[Step, ...]:
-    """The steps, where each sale names the other rights that its deal sells alike: same office, parties and share."""
-
-    def terms(act: Assign) -> tuple[object, ...]:
-        return act.deal, act.at_office, act.assignor, act.assignee, act.share
-
-    sold: dict[tuple[object, ...], list[RightId]] = {}
-    for step in steps:
-        if isinstance(step.act, Assign) and step.deal:
-            sold.setdefault(terms(step.act), []).append(step.act.right)
-
-    def joined(step: Step) -> Step:
-        if not isinstance(act := step.act, Assign) or not step.deal:
-            return step
-        return replace(step, act=replace(act, together=tuple(one for one in sold[terms(act)] if one != act.right)))
-
-    return tuple(map(joined, steps))
+def _read_jump(leaf: Leaf, _context: Context) -> Jump:
+    if isinstance(leaf.value, date):
+        return Jump(Term(), to=leaf.value)
+    return Jump(cast("Term", leaf.value))
 
 
-_USUAL_DUTIES: Final = (ANNUAL_FEE, RENEWAL_FEE, DECLARATION)
-"""The duties that come with a filing. An extension fee comes with a deferment."""
-
-
-def with_played_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> tuple[Step, ...]:
-    """The steps, where each filing names the duties that a step pays, and with `fees: played` the usual ones.
-
-    An older law refuses such a filing. There it needs `fees: played`, and a motion for the new law before it.
-    """
-    paid: dict[str, list[tuple[OfficeId, str]]] = {}
-    extended: dict[str, list[OfficeId]] = {}
-    for step in steps:
-        if isinstance(step.act, Pay) and step.act.duty in _USUAL_DUTIES:
-            paid.setdefault(step.right.partition("/")[0], []).append((step.act.at_office, step.act.duty))
-        elif isinstance(step.act, Extend | Move):
-            to = step.act.to if isinstance(step.act, Extend) else (step.act.to_office,)
-            extended.setdefault(step.right.partition("/")[0], []).extend(to)
-
-    motion = next(
-        (place for place, step in enumerate(steps) if clauses.DUTIES.is_in(law_in(step.proposed_version))), len(steps)
-    )
-
-    def played(place: int, step: Step) -> Step:
-        act = step.act
-        if not isinstance(act, Register) or (is_older_law and (place < motion or act.fees != "played")):
-            return step
-        offices = (act.at_office, *extended.get(act.right, ())) if act.fees == "played" else ()
-        usual = ((office, name) for office in offices for name in _USUAL_DUTIES)
-        duties = tuple(dict.fromkeys((*usual, *paid.get(act.right, ()))))
-        return replace(step, act=replace(act, duties=duties)) if duties else step
-
-    return tuple(played(place, step) for place, step in enumerate(steps))
-
-
-def with_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyId, str]) -> tuple[Step, ...]:
-    """The steps, where filings and extensions name the offices that advertise or grant the right in a later step.
-
-    Extensions and sales also state the home of each holder among `outsiders`: those whom a treaty may exclude.
-    Under an older `law`, only the steps after a motion for a newer one do so.
-    """
-    acts = [step.act for step in steps]
-    examined = {one.right for one in acts if isinstance(one, Register) and TABLES[one.kind] is PATENT}
-    awaited: dict[str, dict[tuple[OfficeId, str], None]] = {}
-    holders: dict[str, dict[PartyId, str]] = {}
-    for step, act in zip(steps, acts, strict=True):
-        name = step.right.partition("/")[0]
-        if isinstance(act, Examine) and (step.verb == ADVERTISE or (step.verb == GRANT and name not in examined)):
-            awaited.setdefault(name, {})[act.at_office, step.verb] = None
-        holder = act.owner if isinstance(act, Register) else act.assignee if isinstance(act, Assign) else None
-        if holder is not None and holder in outsiders:
-            holders.setdefault(name, {})[holder] = outsiders[holder]
-
-    def stated(step: Step) -> Step:
-        act, name = step.act, step.right.partition("/")[0]
-        waiting, homes = awaited.get(name, {}), holders.get(name, {})
-        if isinstance(act, Register):
-            act = replace(act, awaits=tuple(one for one in waiting if one[0] == act.at_office))
-        elif isinstance(act, Extend):
-            act = replace(act, awaits=tuple(one for one in waiting if one[0] in act.to), homes=tuple(homes.items()))
-        elif isinstance(act, Assign):
-            act = replace(act, homes=tuple(one for one in homes.items() if one[0] == act.assignee))
-        return step if act == step.act else replace(step, act=act)
-
-    laws = accumulate((law_in(step.proposed_version) for step in steps), max, initial=law)
-    return tuple(
-        stated(step) if clauses.STATED_DAYS.is_in(now) else step for step, now in zip(steps, laws, strict=False)
-    )
-
-
-_TABLE: Final = (
+_VERBS: Final = (
     *FILINGS_AND_DEALINGS,
     *CROSSINGS,
     *UPKEEP,
@@ -335,7 +268,7 @@ _TABLE: Final = (
             "jump",
             Scalar("day-or-term"),
             "the legal calendar moves on while the network is idle",
-            read=lambda leaf, _: Jump(Term(), leaf.value) if isinstance(leaf.value, date) else Jump(leaf.value),
+            read=_read_jump,
             write=lambda jump: str(jump.to or term_text(jump.by)),
         ),
         outcomes=("jumped", "refused"),
@@ -345,8 +278,8 @@ _TABLE: Final = (
     StepWord(MERGE),
     StepWord(SPLIT),
 )
-WORDS: Final = {verb.word.key: verb for verb in _TABLE}
-"""Every verb of a step."""
+WORDS: Final = {verb.word.key: verb for verb in _VERBS}
+"""The declaration of every verb, by name."""
 
 ENTERS_NOTHING: Final = frozenset(name for name, verb in WORDS.items() if verb.enters_nothing)
 """The verbs whose requests leave no entry on the ledger."""
@@ -354,7 +287,7 @@ ENTERS_NOTHING: Final = frozenset(name for name, verb in WORDS.items() if verb.e
 OUTCOMES: Final[Mapping[str, tuple[str, ...]]] = {
     name: verb.outcomes for name, verb in WORDS.items() if not verb.word.unavailable
 }
-"""How a step with this verb can end."""
+"""The possible outcomes of a step, by verb."""
 
 REACHES: Final = Key(
     "reaches",
@@ -406,7 +339,7 @@ STEP: Final = Choice(
         Key("why", Scalar("text"), "the legal basis", default="none"),
         CONFIDENTIAL,
     ),
-    words=tuple(verb.word for verb in _TABLE),
+    words=tuple(verb.word for verb in _VERBS),
     exclusive=(("at", "after"), ("confidential", "received_on")),
 )
 
@@ -433,73 +366,110 @@ OUTCOME_WORDS: Final = OneOf(
 
 
 def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
-    """The valid steps in file order. A step without `at` and `after` waits for the one before it."""
+    """Parse the valid steps in file order. A step without `at` and `after` waits for the one before it."""
     steps: list[Step] = []
-    earlier: dict[str, Step] = {}
-    unfiled = first_dated(top)
-    context = replace(context, steps=earlier)
-    for name, block in with_ids(top.blocks("steps"), "step"):
+    earlier_steps: dict[str, Step] = {}
+    unfiled_rights = first_dated(top)
+    context = replace(context, steps=earlier_steps)
+
+    for step_id, block in with_ids(top.blocks("steps"), "step"):
         act = read_chosen_key(STEP, block, context)
         if act is None:
             continue
-        previous = steps[-1].id if steps and "at" not in block.fields else None
-        fields: Fields = {"id": name, "at_us": None, "after": previous, "reaches": "final", "say": "", "why": ""}
+
+        previous_id = steps[-1].id if steps and "at" not in block.fields else None
+        fields: Fields = {"id": step_id, "at_us": None, "after": previous_id, "reaches": "final", "say": "", "why": ""}
         fields |= read_fields(STEP.common, block, context)
-        verb, confidential = block.word, confidential_of(block, context.report)
-        if "received_on" in fields and (WORDS[verb].action is None or confidential is not None):
-            what = "a confidential text" if confidential else f"'{verb}'"
-            said = f"a step with {what} enters no act that has a day of receipt"
-            context.report.add("E209", block.key_positions["received_on"], said, "take it away")
-        if isinstance(act, Deposit) and act.right in unfiled and act.kind in {"work", "secret"}:
-            unfiled.remove(act.right)  # it arises without a filing, so its first deposit notes it
-            verb, act = "register", Register(act.right, Kind(act.kind), act.at_office, act.by)
-        steps.append(Step(verb=verb, act=act, line=block.spot.line, confidential=confidential, **fields))
-        earlier[name] = steps[-1]
+        confidential = confidential_of(block, context.report)
+        if "received_on" in fields:
+            _check_day_of_receipt(block, confidential, context.report)
+
+        verb = block.word
+        if isinstance(act, Deposit) and act.right in unfiled_rights and act.kind in {"work", "secret"}:
+            # A work or a trade secret arises without a filing, so its first deposit notes it in the register.
+            unfiled_rights.remove(act.right)
+            verb = "register"
+            act = Register(act.right, Kind(act.kind), act.at_office, act.by)
+
+        step = Step(verb=verb, act=act, line=block.spot.line, confidential=confidential, **fields)
+        steps.append(step)
+        earlier_steps[step_id] = step
     return with_deposits(steps)
 
 
+def _check_day_of_receipt(step: ParsedMapping, confidential: Confidential | None, report: ProblemReport) -> None:
+    """Report `received_on` in a step that has a confidential text, or that enters no action on a right."""
+    if confidential is not None:
+        obstacle = "a confidential text"
+    elif WORDS[step.word].action is None:
+        obstacle = f"'{step.word}'"
+    else:
+        return
+    message = f"a step with {obstacle} enters no act that has a day of receipt"
+    report.add("E209", step.key_positions["received_on"], message, "take it away")
+
+
 def request_of(step: Step, act: StepAction) -> "Request | ConfidentialRequest":
-    """The request that a step submits to its office: an action on a right, or a motion named after the step."""
+    """Build the request that a step submits to its office: an action on a right, or a motion named after the step."""
     if isinstance(act, Propose):
         return Motion(step.id, act.content, act.open_for_us)
     if isinstance(act, Enrol | Correction):
         return holder_request(step.id, step.verb, act)
     if isinstance(act, Certify):
         return HandOver(act.right, act.goods, PartyId(act.to or ""), PartyId(act.by or ""))
-    action_of = WORDS[step.verb].action
-    assert action_of is not None, step.verb
-    action, secret = action_of(act), step.confidential
+
+    build_action = WORDS[step.verb].action
+    assert build_action is not None, step.verb
+    action = build_action(act)
     if step.received_on is not None:
         return Received(*encode_action(action), step.received_on.toordinal())
-    if secret is not None and secret.is_deposit:
+
+    confidential = step.confidential
+    if confidential is None:
+        return action
+    if confidential.is_deposit:
         return deposit_request(
             action,
-            secret.readers,
-            secret.text,
-            code=secret.code,
-            release=secret.release,
-            erase_after=secret.erase_after,
+            confidential.readers,
+            confidential.text,
+            code=confidential.code,
+            release=confidential.release,
+            erase_after=confidential.erase_after,
         )
-    return action if secret is None else confidential_request(action, secret.readers, secret.text)
+    return confidential_request(action, confidential.readers, confidential.text)
 
 
-def step_lines(step: Step, before: Step | None) -> Iterator[Line]:
-    """One step as lines of a scenario file; `before` is the previous step."""
-    texts = write_fields(STEP.common, step)
+def step_lines(step: Step, previous: Step | None) -> Iterator[Line]:
+    """Write one step as lines of a scenario file. A confidential text is replaced by its padded length."""
+    common_texts = write_fields(STEP.common, step)
     if step.after is None:
-        del texts["reaches"]
-    withheld = withheld_keys(step.confidential) if step.confidential else {}
-    if withheld and not isinstance(step.act, Deposit):
-        texts["confidential"] = in_braces(withheld | ({"erasable": "yes"} if step.is_deposit else {}))
-    follows = "the step before" if before is not None and step.after == before.id else ""
-    yield from entry_lines(texts, step.line, after=follows, confidential="the text is in no file of a run")
-    row, act = STEP.word(step.verb), step.act
-    if not isinstance(row.shape, Group):
-        yield Line(f"    {step.verb}: {write_value(row, act)}")
+        del common_texts["reaches"]
+    withheld_texts = withheld_keys(step.confidential) if step.confidential else {}
+    if withheld_texts and not isinstance(step.act, Deposit):
+        erasable_text = {"erasable": "yes"} if step.is_deposit else {}
+        common_texts["confidential"] = in_braces(withheld_texts | erasable_text)
+
+    follows_previous = previous is not None and step.after == previous.id
+    after_remark = "the step before" if follows_previous else ""
+    yield from entry_lines(common_texts, step.line, after=after_remark, confidential="the text is in no file of a run")
+    yield from _write_action_lines(step, withheld_texts)
+
+
+def _write_action_lines(step: Step, withheld_texts: Mapping[str, str]) -> Iterator[Line]:
+    """Write the step's verb and the keys under it. Those of a deposit include `withheld_texts`."""
+    verb_key = STEP.word(step.verb)
+    act = step.act
+    if not isinstance(verb_key.shape, Group):
+        yield Line(f"    {step.verb}: {write_value(verb_key, act)}")
         return
+
     if isinstance(act, Propose):
         texts = {"at_office": act.at_office, **motion(act.content), **write_fields((OPEN_FOR,), act)}
     else:
-        texts = write_fields(row.shape.fields, act) | (withheld if isinstance(act, Deposit) else {})
+        texts = write_fields(verb_key.shape.fields, act)
+    if isinstance(act, Deposit):
+        texts.update(withheld_texts)
+
     yield Line(f"    {step.verb}:")
-    yield from (Line(f"      {key}: {text}") for key, text in texts.items())
+    for key, text in texts.items():
+        yield Line(f"      {key}: {text}")

@@ -1,4 +1,4 @@
-"""The row that declares a verb of `steps`, and the keys that several verbs share."""
+"""`StepWord`, which declares one verb of `steps`, and the keys that several verbs share."""
 
 from collections.abc import Callable
 from datetime import date
@@ -18,13 +18,17 @@ from ipchain.scenario.reading.binding import (
 
 
 class StepWord(NamedTuple):
-    """How a verb is written, the action that it enters on a right (if any), and the ways its step can end."""
+    """The declaration of a verb, such as `register` or `vote`.
+
+    `word` has the verb's name and its keys. `action` converts the parsed value to the action that is entered on a
+    right, and is None if the verb enters no such action. `outcomes` are the ways in which such a step can end.
+    """
 
     word: Key
     action: Callable[[Any], actions.Action] | None = None
     outcomes: tuple[str, ...] = ("final", "refused", "pending")
     enters_nothing: bool = False
-    """An office answers it without an entry on the ledger."""
+    """Whether an office answers the step without an entry on the ledger."""
 
 
 KINDS: Final = OneOf(
@@ -66,5 +70,5 @@ ORDERED: Final = Key("ordered", Scalar("yes-no"), "the court under 'at_office' o
 
 
 def ordinal(day: date | None) -> int:
-    """A day as the ledger writes it; 0 for none."""
+    """Encode a day as the ledger stores it: its ordinal, or 0 for None."""
     return 0 if day is None else day.toordinal()

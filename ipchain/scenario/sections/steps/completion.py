@@ -1,0 +1,163 @@
+"""Complete the steps of a scenario with facts that only other steps reveal.
+
+A ledger entry must state some facts that a scenario's author does not write in its step: which rights are assigned
+together, which fees a step will pay, and which offices will advertise or grant a right by an entry of their own.
+"""
+
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.rights import clauses
+from ipchain.rights.actions import Awaits, Homes
+from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE
+from ipchain.rights.law import TABLES, law_in
+from ipchain.rights.parts import ADVERTISE, GRANT
+from ipchain.rights.patent import PATENT
+from ipchain.scenario.sections.steps.challenges import Examine
+from ipchain.scenario.sections.steps.crossings import Move
+from ipchain.scenario.sections.steps.duties import Pay
+from ipchain.scenario.sections.steps.rights import Assign, Extend, Register
+from ipchain.scenario.sections.steps.step import Step
+
+_USUAL_DUTIES: Final = (ANNUAL_FEE, RENEWAL_FEE, DECLARATION)
+"""The duties that come with a filing. An extension fee comes with a deferment."""
+
+
+def with_joint_sales(steps: Sequence[Step]) -> tuple[Step, ...]:
+    """Add to each assignment the other rights that its deal assigns with the same office, parties and share."""
+    rights_by_terms: dict[tuple[object, ...], list[RightId]] = {}
+    for step in steps:
+        if isinstance(step.act, Assign) and step.deal:
+            rights_by_terms.setdefault(_get_deal_terms(step.act), []).append(step.act.right)
+
+    def add_other_rights(step: Step) -> Step:
+        act = step.act
+        if not isinstance(act, Assign) or not step.deal:
+            return step
+        other_rights = tuple(right for right in rights_by_terms[_get_deal_terms(act)] if right != act.right)
+        return replace(step, act=replace(act, together=other_rights))
+
+    return tuple(map(add_other_rights, steps))
+
+
+def _get_deal_terms(act: Assign) -> tuple[object, ...]:
+    return act.deal, act.at_office, act.assignor, act.assignee, act.share
+
+
+def with_played_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> tuple[Step, ...]:
+    """Add to each filing the duties that the ledger must track. All other duties count as paid.
+
+    These are the duties that some step pays and, with `fees: played`, the usual duties at every office of the right.
+    An older law refuses a filing that names duties. Under such a law, a filing gets them only if it has `fees: played`
+    and follows a motion for the new law.
+    """
+    paid_duties: dict[str, list[tuple[OfficeId, str]]] = {}
+    further_offices: dict[str, list[OfficeId]] = {}
+    for step in steps:
+        act = step.act
+        if isinstance(act, Pay) and act.duty in _USUAL_DUTIES:
+            paid_duties.setdefault(_get_base_right(step), []).append((act.at_office, act.duty))
+        elif isinstance(act, Extend):
+            further_offices.setdefault(_get_base_right(step), []).extend(act.to)
+        elif isinstance(act, Move):
+            further_offices.setdefault(_get_base_right(step), []).append(act.to_office)
+    motion_index = _find_motion_for_duties(steps)
+
+    def add_duties(index: int, step: Step) -> Step:
+        filing = step.act
+        if not isinstance(filing, Register):
+            return step
+        tracks_all_fees = filing.fees == "played"
+        if is_older_law and (index < motion_index or not tracks_all_fees):
+            return step
+
+        offices = (filing.at_office, *further_offices.get(filing.right, ())) if tracks_all_fees else ()
+        usual_duties = ((office, duty) for office in offices for duty in _USUAL_DUTIES)
+        duties = tuple(dict.fromkeys((*usual_duties, *paid_duties.get(filing.right, ()))))
+        return replace(step, act=replace(filing, duties=duties)) if duties else step
+
+    return tuple(add_duties(index, step) for index, step in enumerate(steps))
+
+
+def _find_motion_for_duties(steps: Sequence[Step]) -> int:
+    """Return the index of the first motion for a law that has duties, or the number of steps if there is none."""
+    for index, step in enumerate(steps):
+        if clauses.DUTIES.is_in(law_in(step.proposed_version)):
+            return index
+    return len(steps)
+
+
+def with_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyId, str]) -> tuple[Step, ...]:
+    """Add to filings and extensions the offices that advertise or grant the right in a step of their own.
+
+    `outsiders` maps the parties whom a treaty may exclude to their home states. Extensions and assignments state the
+    home of each such holder. Under an older `law`, only the steps after a motion for a newer one are changed.
+    """
+    awaited_acts = _collect_awaited_acts(steps)
+    holder_homes = _collect_holder_homes(steps, outsiders)
+
+    completed_steps = []
+    newest_law = law
+    for step in steps:
+        if clauses.STATED_DAYS.is_in(newest_law):
+            right = _get_base_right(step)
+            awaits = tuple(dict.fromkeys(awaited_acts.get(right, ())))
+            homes = tuple(holder_homes.get(right, {}).items())
+            completed_steps.append(_add_facts(step, awaits, homes))
+        else:
+            completed_steps.append(step)
+        newest_law = max(newest_law, law_in(step.proposed_version))
+    return tuple(completed_steps)
+
+
+def _collect_awaited_acts(steps: Sequence[Step]) -> dict[str, list[tuple[OfficeId, str]]]:
+    """List for each right the offices that advertise or grant it, each with that verb. Skip grants of patents."""
+    filings = (step.act for step in steps if isinstance(step.act, Register))
+    patents = {filing.right for filing in filings if TABLES[filing.kind] is PATENT}
+
+    awaited_acts: dict[str, list[tuple[OfficeId, str]]] = {}
+    for step in steps:
+        if not isinstance(step.act, Examine):
+            continue
+        right = _get_base_right(step)
+        if step.verb == ADVERTISE or (step.verb == GRANT and right not in patents):
+            awaited_acts.setdefault(right, []).append((step.act.at_office, step.verb))
+    return awaited_acts
+
+
+def _collect_holder_homes(steps: Sequence[Step], outsiders: Mapping[PartyId, str]) -> dict[str, dict[PartyId, str]]:
+    """Collect for each right the home states of its first owner and its assignees, if they are among `outsiders`."""
+    holder_homes: dict[str, dict[PartyId, str]] = {}
+    for step in steps:
+        if isinstance(step.act, Register):
+            holder = step.act.owner
+        elif isinstance(step.act, Assign):
+            holder = step.act.assignee
+        else:
+            continue
+        if holder in outsiders:
+            holder_homes.setdefault(_get_base_right(step), {})[holder] = outsiders[holder]
+    return holder_homes
+
+
+def _add_facts(step: Step, awaits: Awaits, homes: Homes) -> Step:
+    """Add to a step those facts about its right that concern its own offices and parties."""
+    act = step.act
+    if isinstance(act, Register):
+        own_awaits = tuple((office, verb) for office, verb in awaits if office == act.at_office)
+        act = replace(act, awaits=own_awaits)
+    elif isinstance(act, Extend):
+        own_awaits = tuple((office, verb) for office, verb in awaits if office in act.to)
+        act = replace(act, awaits=own_awaits, homes=homes)
+    elif isinstance(act, Assign):
+        assignee_homes = tuple((party, home) for party, home in homes if party == act.assignee)
+        act = replace(act, homes=assignee_homes)
+    return step if act == step.act else replace(step, act=act)
+
+
+def _get_base_right(step: Step) -> str:
+    """Return the id of the step's right, without any suffix after a slash."""
+    return step.right.partition("/")[0]
