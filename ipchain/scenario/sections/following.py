@@ -1,6 +1,8 @@
-"""The key `follows` of a link, and the check `fits`.
+"""The key `follows` of a link between ledgers, and the expectation `fits`.
 
-Not here: computing a fit (`ipchain.governance.fit`), and saying it beforehand (`fit_forecast`).
+A ledger can follow the governance decisions of a linked ledger. The fit of their constitutions is the share of the
+deciding ledger's winning coalitions that the other would follow. `ipchain.governance.fit` computes it, and
+`describing.fit_forecast` reports it before a run.
 """
 
 from collections.abc import Collection
@@ -35,7 +37,7 @@ DEFAULT_TEST: Final[Test] = "own-quota"
 
 @replaceable
 class Follows(Struct, frozen=True):
-    """This ledger follows these kinds of decision of the link's other end, if they pass the test."""
+    """The kinds of decision that `ledger` takes over from the other end of a link, if they pass the `test`."""
 
     ledger: str
     decisions: tuple[DecisionKind, ...]
@@ -44,7 +46,10 @@ class Follows(Struct, frozen=True):
 
 @replaceable
 class Fits(Struct, frozen=True):
-    """Bounds on the fit of two constitutions at the end of the run. No `decision` means all that are followed."""
+    """An expectation on the fit of two constitutions at the end of the run.
+
+    `decisions_of` is the deciding ledger and `at` the following one. A `decision` of None means every followed kind.
+    """
 
     decisions_of: str
     at: str
@@ -54,33 +59,38 @@ class Fits(Struct, frozen=True):
     exactly: Fraction | None = None
 
     def allows(self, share: Fraction) -> bool:
-        """True if a fit lies within the bounds."""
+        """Return whether a fit lies within the bounds."""
+        lowest = self.at_least or 0
         highest = 1 if self.at_most is None else self.at_most
-        return (self.at_least or 0) <= share <= highest and self.exactly in {None, share}
+        return lowest <= share <= highest and self.exactly in {None, share}
 
 
 def _read_follows(block: ParsedMapping, _context: Context) -> tuple[Follows, ...]:
-    found = []
+    """Read each ledger's entry: one kind of decision, a list of kinds, or a mapping with `decisions` and `test`."""
+    entries = []
     for ledger, value in block.fields.items():
-        test = value.get("test", str) if isinstance(value, ParsedMapping) else None
-        kinds = value.fields.get("decisions") if isinstance(value, ParsedMapping) else value
-        words = dict.fromkeys(cast("DecisionKind", leaf.text) for leaf in (leaves(kinds) if kinds else ()))
-        found.append(Follows(ledger, tuple(words), cast("Test", test or DEFAULT_TEST)))
-    return tuple(found)
+        if isinstance(value, ParsedMapping):
+            test = value.get("test", str) or DEFAULT_TEST
+            decisions = value.fields.get("decisions")
+        else:
+            test = DEFAULT_TEST
+            decisions = value
+
+        kind_leaves = leaves(decisions) if decisions else ()
+        kinds = dict.fromkeys(cast("DecisionKind", leaf.text) for leaf in kind_leaves)
+        entries.append(Follows(ledger, tuple(kinds), cast("Test", test)))
+    return tuple(entries)
 
 
 def _write_follows(follows: tuple[Follows, ...]) -> str:
-    return in_braces(
-        {
-            quoted(one.ledger, in_flow=True): in_braces(
-                {"decisions": format_inline_list(one.decisions), "test": one.test}
-            )
-            for one in follows
-        }
-    )
+    texts = {}
+    for entry in follows:
+        details = {"decisions": format_inline_list(entry.decisions), "test": entry.test}
+        texts[quoted(entry.ledger, in_flow=True)] = in_braces(details)
+    return in_braces(texts)
 
 
-_FOLLOWED: Final = Group(
+_FOLLOWED_DECISIONS: Final = Group(
     "what a ledger follows",
     (
         Key("decisions", ListOf(PROPOSABLE), "the kinds of decision", required=True),
@@ -95,7 +105,7 @@ _FOLLOWED: Final = Group(
 
 FOLLOWS: Final = Key(
     "follows",
-    MappingOf(Scalar("name"), ByForm(single=PROPOSABLE, items=ListOf(PROPOSABLE), group=_FOLLOWED)),
+    MappingOf(Scalar("name"), ByForm(single=PROPOSABLE, items=ListOf(PROPOSABLE), group=_FOLLOWED_DECISIONS)),
     "for either ledger, the kinds of decision of the other that it follows",
     default="none",
     read=_read_follows,
@@ -129,15 +139,25 @@ FITS: Final = dataclass_key(
 
 
 def check_following(top: ParsedMapping, ledgers: Collection[str], report: ProblemReport) -> None:
-    """A follower is an end of its link, and `fits` names ledgers that exist (E412)."""
+    """Report a following ledger that is not an end of its link, and an unknown ledger in `fits` (E412)."""
     for link in top.blocks("links"):
+        follows = link.block("follows")
+        if follows is None:
+            continue
         ends = link.values("between", str)
-        for name, spot in follows.key_positions.items() if (follows := link.block("follows")) else ():
+        for name, position in follows.key_positions.items():
             if name not in ends:
-                note = did_you_mean(name, ends) or f"write one of {format_short_list(ends)}"
-                report.add("E412", spot, f"'{truncate(name)}' is no end of this link", note)
-    for fits in filter(None, (check.block("fits") for check in top.blocks("expect"))):
-        for leaf in filter(None, (fits.leaf("decisions_of"), fits.leaf("at"))):
-            if leaf.text not in ledgers:
-                note = did_you_mean(leaf.text, ledgers) or f"write one of {format_short_list(ledgers)}"
-                report.add("E412", leaf.spot, f"there is no ledger '{truncate(leaf.text)}'", note)
+                report.add("E412", position, f"'{truncate(name)}' is no end of this link", _suggest_ledger(name, ends))
+
+    for expectation in top.blocks("expect"):
+        fits = expectation.block("fits")
+        if fits is None:
+            continue
+        for leaf in (fits.leaf("decisions_of"), fits.leaf("at")):
+            if leaf is not None and leaf.text not in ledgers:
+                message = f"there is no ledger '{truncate(leaf.text)}'"
+                report.add("E412", leaf.spot, message, _suggest_ledger(leaf.text, ledgers))
+
+
+def _suggest_ledger(name: str, candidates: Collection[str]) -> str:
+    return did_you_mean(name, candidates) or f"write one of {format_short_list(candidates)}"

@@ -1,6 +1,7 @@
-"""The key `holdings` of a scenario: which office brings which files, how they are read, and when they enter.
+"""The key `holdings` of a scenario: the existing rights that each office imports from its register files.
 
-Not here: reading the files (`loading`).
+The key names the files, says how to read them, and says when their rights are entered on the ledger. The files
+themselves are read in `completing.holdings`.
 """
 
 from collections.abc import Iterator, Sequence
@@ -42,10 +43,10 @@ SKIP: Final = "skip"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holdings(Hints):
-    """The existing rights of one office. They are due at `at_us` or after the step `after`, else at the start.
+    """The existing rights of one office. They are due at `at_us` or after the step `after`, or else at the start.
 
-    `named` are the rights that the scenario refers to. Without `files`, only these names are known: the offices'
-    processes get such a scenario, and learn the rights from the ledger.
+    `named` are the rights that the scenario refers to. Without `files`, only these names are known: the processes of
+    real offices get such a scenario, and learn the rights from the ledger.
     """
 
     office: OfficeId
@@ -61,33 +62,36 @@ class Holdings(Hints):
     ledger: str = ""
     particulars: tuple[Particulars, ...] = field(default=(), repr=False)
     mapping: str = ""
-    """Empty once it is read: its keys then stand here."""
+    """The mapping that says how to read the files. Once it is loaded, its keys are copied here and this is empty."""
 
     @property
     def is_at_start(self) -> bool:
-        """True if every step waits for these rights."""
+        """Whether the rights are imported at the start, so that every step waits for them."""
         return not self.at_us and self.after is None
 
 
 def _set_state(holdings: Holdings, state: list[object]) -> None:
-    """The pickles of version 0.2 lack the last fields of `Hints`, which stand in the middle here."""
-    names = [one.name for one in fields(Holdings)]
+    """Restore a pickled instance. Pickles of version 0.2 lack the last fields of `Hints`, which are in the middle."""
+    names = [declaration.name for declaration in fields(Holdings)]
     if len(state) < len(names):
         del names[names.index("old_reading") : names.index("office")]
+
     values = dict(zip(names, state, strict=False))
-    for one in fields(Holdings):
-        object.__setattr__(holdings, one.name, values.get(one.name, one.default))
+    for declaration in fields(Holdings):
+        object.__setattr__(holdings, declaration.name, values.get(declaration.name, declaration.default))
 
 
 type.__setattr__(Holdings, "__setstate__", _set_state)
 
 
 def columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
-    """The column of each field as YAML, or the list of its columns."""
-    names = {name: [column for one, column in pairs if one == name] for name, _ in pairs}
+    """Group pairs of (field, column) by field, and format each field's column or list of columns as YAML."""
+    grouped_columns: dict[str, list[str]] = {}
+    for name, column in pairs:
+        grouped_columns.setdefault(name, []).append(column)
     return {
-        name: format_inline_list(columns) if columns[1:] else quoted(columns[0], in_flow=True)
-        for name, columns in names.items()
+        name: format_inline_list(columns) if len(columns) > 1 else quoted(columns[0], in_flow=True)
+        for name, columns in grouped_columns.items()
     }
 
 
@@ -96,7 +100,7 @@ def _read_columns(parsed: Value, _: Context) -> tuple[tuple[str, str], ...]:
     return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in leaves(columns))
 
 
-def _write_words(pairs: Sequence[tuple[str, str]]) -> str:
+def _write_word_meanings(pairs: Sequence[tuple[str, str]]) -> str:
     return in_braces({quoted(word, in_flow=True): meaning for word, meaning in pairs})
 
 
@@ -104,7 +108,7 @@ _TEXTS: Final = ByForm(single=Scalar("text"), items=ListOf(Scalar("text")))
 _KIND: Final = OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind})
 _STATES: Final = dict.fromkeys(STATES, "as in the life cycle of its kind")
 _STATE: Final = OneOf("state of an existing right", _STATES)
-_MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
+_STATUS_MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
 _FILES: Final = ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True))
 
 SOURCE: Final = Group(
@@ -132,10 +136,10 @@ SOURCE: Final = Group(
         Key("ignore", _TEXTS, "columns that are not read"),
         Key(
             "statuses",
-            MappingOf(Scalar("text"), _MEANING),
+            MappingOf(Scalar("text"), _STATUS_MEANING),
             "the state for each status word",
             default="by their usual meanings",
-            write=_write_words,
+            write=_write_word_meanings,
         ),
         Key(
             "dates",
@@ -161,7 +165,7 @@ SOURCE: Final = Group(
             "owners",
             MappingOf(Scalar("text"), _TEXTS),
             "the owners that a text of the files means",
-            write=lambda pairs: _write_words([(text, format_inline_list(names)) for text, names in pairs]),
+            write=lambda pairs: _write_word_meanings([(text, format_inline_list(names)) for text, names in pairs]),
         ),
         Key(
             "unclear_owners",
@@ -171,7 +175,12 @@ SOURCE: Final = Group(
         ),
         Key("status", _STATE, "the state of records that have no status"),
         Key("kind", _KIND, "the kind of records that name none", default="trade-mark"),
-        Key("kinds", MappingOf(Scalar("text"), _KIND), "the kind for each of the office's words", write=_write_words),
+        Key(
+            "kinds",
+            MappingOf(Scalar("text"), _KIND),
+            "the kind for each of the office's words",
+            write=_write_word_meanings,
+        ),
         Key("old_reading", Scalar("yes-no"), "read as version 0.2 did, to repeat its runs", default="no"),
         Key(
             "per_entry",
@@ -195,14 +204,17 @@ HOLDINGS: Final = Key(
 
 
 def holdings_lines(holdings: Sequence[Holdings]) -> Iterator[Line]:
-    """The key as lines of a scenario file; none without holdings."""
+    """Write `holdings` as lines of a scenario file. Write nothing if no office has any."""
     if holdings:
         yield Line("holdings:", "holdings")
-    for one in holdings:
-        texts = write_fields(SOURCE.fields, one)
-        if one.files:
+    for office_holdings in holdings:
+        texts = write_fields(SOURCE.fields, office_holdings)
+        if office_holdings.files:
             texts.pop("named", None)
         else:
             texts.setdefault("named", "[]")
-        yield Line(f"  {one.office}:", f"holdings.{one.office}")
-        yield from (Line(f"    {key}: {text}", f"holdings.{one.office}.{key}") for key, text in texts.items())
+
+        office = office_holdings.office
+        yield Line(f"  {office}:", f"holdings.{office}")
+        for key, text in texts.items():
+            yield Line(f"    {key}: {text}", f"holdings.{office}.{key}")

@@ -1,6 +1,7 @@
-"""A ledger with `role: registry`: the steps `enrol`, `merge` and `split`, and what a file must keep to.
+"""The steps `enrol`, `merge` and `split`, and the checks for a ledger with `role: registry`.
 
-Not here: what the registry does (`ipchain.identity.holders`, `ipchain.interop.registry`).
+A registry keeps the identities of right holders, and the event keys of its offices, for all other ledgers. Its rules
+are in `ipchain.identity.holders` and `ipchain.interop.registry`.
 """
 
 from collections.abc import Sequence
@@ -18,7 +19,7 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Enrol(Struct, frozen=True):
-    """An office tells the registry how it spells a holder. The registry matches by the spelling, never by `party`."""
+    """An office's enrolment of a holder's name and address. The registry matches by spelling, never by `party`."""
 
     party: PartyId
     at_office: OfficeId
@@ -29,38 +30,47 @@ class Enrol(Struct, frozen=True):
 
 @replaceable
 class Correction(Struct, frozen=True):
-    """merge, split: an office asks for a correction of these enrolments."""
+    """An office's request to merge or split the holders of these enrolments."""
 
     enrolments: tuple[str, ...]
     at_office: OfficeId
 
 
-def holder_request(step: str, verb: str, act: Enrol | Correction) -> holders.HolderAct:
-    """The entry of a step. A record is named after the step that enrolled it."""
+def holder_request(step_id: str, verb: str, act: Enrol | Correction) -> holders.HolderAct:
+    """Build the registry's entry for a step. A record gets the id of the step that enrolled it."""
     if isinstance(act, Enrol):
-        return holders.Enrol(step, act.party, Spelling(in_latin(act.name), act.country.upper(), in_latin(act.address)))
-    return holders.Merge(*act.enrolments) if verb == "merge" else holders.Split(act.enrolments)
+        spelling = Spelling(in_latin(act.name), act.country.upper(), in_latin(act.address))
+        return holders.Enrol(step_id, act.party, spelling)
+    if verb == "merge":
+        return holders.Merge(*act.enrolments)
+    return holders.Split(act.enrolments)
 
 
 def _check_enrol(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    report, country = context.report, fields.get("country", "DE")
-    if not (len(country) == 2 and country.isascii() and country.isalpha()):
+    report = context.report
+    country = fields.get("country")
+    if country is not None and not (len(country) == 2 and country.isascii() and country.isalpha()):
         report.add("E301", details.fields["country"].spot, "a country is written as two letters", "write 'country: DE'")
+
     for key in ("name", "address"):
-        if (length := len(in_latin(fields.get(key, "")))) > holders.MOST_CHARACTERS:
-            said = f"in Latin letters this has {length:,} characters; {holders.MOST_CHARACTERS} are allowed"
-            report.add("E302", details.fields[key].spot, said, "shorten it")
-    if "name" in fields and not any(letter.isalnum() for letter in in_latin(fields["name"])):
+        length = len(in_latin(fields.get(key, "")))
+        if length > holders.MOST_CHARACTERS:
+            message = f"in Latin letters this has {length:,} characters; {holders.MOST_CHARACTERS} are allowed"
+            report.add("E302", details.fields[key].spot, message, "shorten it")
+
+    if "name" in fields and not any(character.isalnum() for character in in_latin(fields["name"])):
         report.add("E302", details.fields["name"].spot, "this name has no letter or digit", "write the holder's name")
 
 
 def _check_merge(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if "enrolments" in fields and len(fields["enrolments"]) != 2:
-        said, note = "a merge names two different enrolments", "name one of each holder"
-        context.report.add("E302", details.fields["enrolments"].spot, said, note)
+        message = "a merge names two different enrolments"
+        context.report.add("E302", details.fields["enrolments"].spot, message, "name one of each holder")
 
 
-_ASKS: Final = Key("at_office", Scalar("office"), "the office that asks; a second must ask the same", required=True)
+_REQUESTING_OFFICE: Final = Key(
+    "at_office", Scalar("office"), "the office that asks; a second must ask the same", required=True
+)
 _STEPS: Final = ListOf(Scalar("step"), unique=True)
 
 ENROL: Final = dataclass_key(
@@ -79,7 +89,7 @@ MERGE: Final = dataclass_key(
     Correction,
     "two holders of the registry are one",
     Key("enrolments", _STEPS, "two steps with 'enrol', one of each holder", required=True),
-    _ASKS,
+    _REQUESTING_OFFICE,
     check=_check_merge,
 )
 SPLIT: Final = dataclass_key(
@@ -87,7 +97,7 @@ SPLIT: Final = dataclass_key(
     Correction,
     "some spellings of a holder are another holder",
     Key("enrolments", _STEPS, "the steps with 'enrol' that get an identifier of their own", required=True),
-    _ASKS,
+    _REQUESTING_OFFICE,
 )
 HOLDER_VERBS: Final = frozenset({"enrol", "merge", "split"})
 
@@ -100,37 +110,53 @@ ROLE: Final = Key(
 
 
 def registries_in(top: ParsedMapping) -> list[str]:
-    """The ledgers that the file calls a registry."""
-    ledgers = block.fields if (block := top.block("ledgers")) else {}
-    return [name for name, one in ledgers.items() if isinstance(one, ParsedMapping) and one.leaf("role")]
+    """List the names of the ledgers that have `role: registry`."""
+    ledgers = top.block("ledgers")
+    if ledgers is None:
+        return []
+    return [
+        name for name, ledger in ledgers.fields.items() if isinstance(ledger, ParsedMapping) and ledger.leaf("role")
+    ]
 
 
 def check_holder_steps(top: ParsedMapping, report: ProblemReport) -> None:
-    """These steps need a registry (E412), and a correction names enrolments (E404)."""
+    """Report a step on holders without a registry (E412), and a merge or split of steps that enrol nobody (E404)."""
     steps = top.blocks("steps")
-    verbs = {step.get("id", str): step.word for step in steps}
+    verbs_by_id = {step.get("id", str): step.word for step in steps}
     for step in steps:
         details = step.block(step.word) if step.word in HOLDER_VERBS else None
-        if details is not None and not registries_in(top):
+        if details is None:
+            continue
+        if not registries_in(top):
             note = "add a ledger with 'role: registry' under 'ledgers', and link it with the others"
             report.add("E412", step.key_positions[step.word], f"'{step.word}' needs a registry", note)
-        for leaf in leaves(named) if details and (named := details.fields.get("enrolments")) else ():
-            if verbs.get(leaf.text, "") not in {"enrol", ""}:
-                said = f"'{leaf.text}' is a step with '{verbs[leaf.text]}', not with 'enrol'"
-                report.add("E404", leaf.spot, said, "name the step that enrolled the holder")
+
+        enrolments = details.fields.get("enrolments")
+        if enrolments is None:
+            continue
+        for leaf in leaves(enrolments):
+            verb = verbs_by_id.get(leaf.text)
+            if verb and verb != "enrol":
+                message = f"'{leaf.text}' is a step with '{verb}', not with 'enrol'"
+                report.add("E404", leaf.spot, message, "name the step that enrolled the holder")
 
 
 def is_for_the_registry(entry: ParsedMapping) -> bool:
-    """True for a step or fault about a holder or an event key."""
+    """Return whether a step or fault concerns a holder or an event key."""
+    if entry.word in HOLDER_VERBS:
+        return True
+    if entry.word not in {"key", "rotate-key"}:
+        return False
     details = entry.block(entry.word)
-    is_key = entry.word in {"key", "rotate-key"} and details is not None
-    return entry.word in HOLDER_VERBS or (
-        is_key and details is not None and details.get("role", str) in {None, "event"}
-    )
+    return details is not None and details.get("role", str) in {None, "event"}
 
 
 def without_registry(entry: ParsedMapping, ledgers: Sequence[str], registry: str) -> list[str]:
-    """The ledgers that an entry can mean. What is about rights does not mean the registry, if it has another."""
+    """List the ledgers that an entry can refer to. For an entry about rights, omit the registry unless it is alone."""
     details = entry.block(entry.word)
-    is_about_rights = "rate" in entry.fields or entry.word == "recognise" or (details and "right" in details.fields)
-    return [name for name in ledgers if name != registry or not is_about_rights or len(ledgers) == 1]
+    is_load = "rate" in entry.fields
+    names_right = details is not None and "right" in details.fields
+    is_about_rights = is_load or names_right or entry.word == "recognise"
+    if not is_about_rights or len(ledgers) == 1:
+        return list(ledgers)
+    return [name for name in ledgers if name != registry]

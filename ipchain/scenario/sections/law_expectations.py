@@ -1,6 +1,6 @@
-"""Checks on the law: legal effect, deals, settled statuses and readers of confidential texts.
+"""Expectations about the law: legal effect, deals, settled status, rank, amounts owed, readers of confidential texts.
 
-See docs/legal-effect.md. Not here: judging them (`ipchain.checkers`).
+This module declares their keys under `expect`, and `ipchain.checkers` judges them. See docs/legal-effect.md.
 """
 
 from datetime import date
@@ -32,11 +32,11 @@ from ipchain.suggestions import did_you_mean, format_short_list
 
 @replaceable
 class LegalEffect(Struct, frozen=True):
-    """The effect of a step (assign, license or extend) against third parties, office by office.
+    """The expected effect of a step (assign, license, pledge or extend) against third parties, office by office.
 
-    It has effect at `has` and none at `has_not`; at `unknown` the office's file does not say. Other offices are not
-    checked. `coverage` is the share of the addressed offices where it has effect. `gap_days` are calendar days from the
-    contract to the effect.
+    It has effect at the offices in `has`, and none at those in `has_not`. At those in `unknown`, the office's legal
+    profile does not say. Other offices are not checked. `coverage` is the share of the addressed offices where it has
+    effect. `gap_days` are the calendar days from the contract to the effect.
     """
 
     step: str
@@ -52,7 +52,7 @@ DealEnding = Literal["completed", "failed", "half-done"]
 
 @replaceable
 class DealEnds(Struct, frozen=True):
-    """A deal of several steps ends as: all of them final, none of them, or some."""
+    """The expected ending of a deal of several steps: all of them become final, none does, or only some do."""
 
     deal: str
     ending: DealEnding
@@ -60,9 +60,9 @@ class DealEnds(Struct, frozen=True):
 
 @replaceable
 class Settles(Struct, frozen=True):
-    """The status of a right is settled at each office so many days after it came to that office.
+    """The expected days from a right's filing at each office until it can no longer be opposed there.
 
-    `open_at` are offices where it is open still at the end of the run.
+    `open_at` are the offices where its status is still open at the end of the run.
     """
 
     right: RightId
@@ -72,7 +72,7 @@ class Settles(Struct, frozen=True):
 
 @replaceable
 class RanksFrom(Struct, frozen=True):
-    """A right ranks from this day: at `at_office`, or else where it was filed."""
+    """The day from which a right is expected to rank: at `at_office`, or else where it was filed."""
 
     right: RightId
     day: date
@@ -81,7 +81,7 @@ class RanksFrom(Struct, frozen=True):
 
 @replaceable
 class ReadBy(Struct, frozen=True):
-    """These offices, and no others, can read the confidential text that came with the entry of a step."""
+    """The exact set of offices expected to be able to read the confidential text of a step."""
 
     step: str
     readers: tuple[OfficeId, ...]
@@ -89,7 +89,10 @@ class ReadBy(Struct, frozen=True):
 
 @replaceable
 class Owed(Struct, frozen=True):
-    """At the end a party owes another party or an office this amount: on all rights and duties, or the named ones."""
+    """The amount that a party is expected to owe another party or an office at the end of the run.
+
+    It covers all rights and duties, unless `right` or `duty` names one.
+    """
 
     by: PartyId
     to: str
@@ -102,48 +105,54 @@ LawCheck = LegalEffect | DealEnds | Settles | RanksFrom | Owed | ReadBy
 
 
 def _check_legal_effect(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    report, step = context.report, context.steps.get(fields.get("step", ""))
+    report = context.report
+    step = context.steps.get(fields.get("step", ""))
     if step is not None and not kind_of(step.verb).has_legal_effect:
-        said = f"'{fields['step']}' is a step with '{step.verb}', whose effect in law is not looked at"
-        *verbs, last = verbs_where(lambda act: act.has_legal_effect)
-        report.add("E209", details.fields["of"].spot, said, f"name a step with {', '.join(verbs)} or {last}")
+        message = f"'{fields['step']}' is a step with '{step.verb}', whose effect in law is not looked at"
+        *verbs, last_verb = verbs_where(lambda act: act.has_legal_effect)
+        report.add("E209", details.fields["of"].spot, message, f"name a step with {', '.join(verbs)} or {last_verb}")
         return
-    seen: dict[str, str] = {}
+
+    first_key_by_office: dict[str, str] = {}
     for key in ("in", "not_in", "unknown_in"):
         for office in details.values(key, str):
-            if seen.setdefault(office, key) != key:
-                said = f"{office} stands under '{seen[office]}' and under '{key}'"
-                report.add("E209", details.key_positions[key], said, "one act has one answer at one office")
-    if not set(details.key_positions) - {"of"}:
+            first_key = first_key_by_office.setdefault(office, key)
+            if first_key != key:
+                message = f"{office} stands under '{first_key}' and under '{key}'"
+                report.add("E209", details.key_positions[key], message, "one act has one answer at one office")
+
+    if set(details.key_positions) <= {"of"}:
         report.add("E203", details.spot, "it does not say what effect it has", "write 'in: [...]' or 'not_in: [...]'")
 
 
 def _check_deal(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    name, known = fields.get("deal"), dict.fromkeys(step.deal for step in context.steps.values() if step.deal)
-    if name is not None and name not in known:
-        said = f"no step is part of a deal '{truncate(name)}'"
-        note = did_you_mean(name, known) or "write 'deal: ...' in the steps that belong to it"
-        advice = [f"Known here: {format_short_list(known)}."] if known else []
-        context.report.add("E404", details.fields["name"].spot, said, note, *advice)
+    name = fields.get("deal")
+    known_deals = dict.fromkeys(step.deal for step in context.steps.values() if step.deal)
+    if name is None or name in known_deals:
+        return
+
+    message = f"no step is part of a deal '{truncate(name)}'"
+    note = did_you_mean(name, known_deals) or "write 'deal: ...' in the steps that belong to it"
+    advice = [f"Known here: {format_short_list(known_deals)}."] if known_deals else []
+    context.report.add("E404", details.fields["name"].spot, message, note, *advice)
 
 
 def _check_settles(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if not {"days", "open_at"} & set(details.key_positions):
-        said = "it does not say when it is settled"
-        context.report.add("E203", details.spot, said, "write 'days: {EM: 90}' or 'open_at: [DE]'")
+        message = "it does not say when it is settled"
+        context.report.add("E203", details.spot, message, "write 'days: {EM: 90}' or 'open_at: [DE]'")
     for office, days in fields.get("days", ()):
         if office in fields.get("open_at", ()):
-            said = f"{office} is settled after {days} days and open still"
-            context.report.add("E209", details.key_positions["open_at"], said, "take one of the two away")
+            message = f"{office} is settled after {days} days and open still"
+            context.report.add("E209", details.key_positions["open_at"], message, "take one of the two away")
 
 
 def _check_confidential(fields: Fields, details: ParsedMapping, context: Context) -> None:
     step = context.steps.get(fields.get("step", ""))
     if step is not None and not step.readers:
-        said = f"'{fields['step']}' enters no confidential text"
-        context.report.add(
-            "E209", details.fields["of"].spot, said, "write 'confidential: {to: [...], text: ...}' there"
-        )
+        message = f"'{fields['step']}' enters no confidential text"
+        note = "write 'confidential: {to: [...], text: ...}' there"
+        context.report.add("E209", details.fields["of"].spot, message, note)
 
 
 _OFFICES: Final = ListOf(Scalar("office"), unique=True)

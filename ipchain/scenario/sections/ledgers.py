@@ -1,6 +1,8 @@
-"""The keys `ledgers` and `links`: which ledgers a scenario has, and how they are joined.
+"""The keys `ledgers` and `links`: the ledgers of a scenario that has several, and the links between them.
 
-Not here: which ledger a step, fault or check belongs to (`placement`), and the scenario of one ledger (`parts`).
+Relayers carry packets over a link, and the receiving ledger accepts a packet that enough of the sender's offices have
+signed. `checking.placement` decides which ledger a step, fault or expectation belongs to, and `ipchain.scenario.parts`
+derives the scenario of each ledger.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -44,7 +46,7 @@ from ipchain.suggestions import did_you_mean, format_short_list
 MOST_LEDGERS: Final = 32
 MOST_RELAYERS: Final = 16
 LEAST_HEARD_WITHIN_US: Final[Micros] = 15 * SECOND
-"""Beside the blocks: the first elections, and the relayers' looks."""
+"""The part of the minimum for `heard_within` that is not block time: the first elections and the relayers' polling."""
 
 
 @replaceable
@@ -59,15 +61,16 @@ class Ledger(Struct, frozen=True):
 
     @property
     def quorum(self) -> int:
-        """How many of its first members must confirm a block."""
+        """The number of its initial validators that must confirm a block."""
         return MODELS[self.consensus.model].quorum(len(self.consensus.members))
 
 
 @replaceable
 class LedgerLink(Struct, frozen=True):
-    """Two ledgers that take each other's packets. `signatures` is None for the default of `needed`.
+    """A link between two ledgers, over which each accepts the other's packets.
 
-    `notaries` are those of both ledgers; each signs for the ledgers that it sits on.
+    `signatures` of None means the default that `needed` computes. `notaries` lists those of both ledgers; each signs
+    for the ledgers that it belongs to. With `heard_within_us`, the link is suspended after so long without a packet.
     """
 
     id: str
@@ -79,31 +82,36 @@ class LedgerLink(Struct, frozen=True):
     line: int = 0
     notaries: tuple[OfficeId, ...] = ()
     heard_within_us: Micros = 0
-
-    def signers_of(self, sender: Ledger) -> tuple[OfficeId, ...]:
-        """Who signs for this ledger at the start, in the order of their codes."""
-        return tuple(sorted({*self.notaries} & {*sender.offices} if self.notaries else sender.consensus.members))
-
-    def needed(self, model: str, signers: int) -> int:
-        """How many of so many signers must sign for a ledger with this consensus model."""
-        return self.signatures or (signers // 2 + 1 if self.notaries else MODELS[model].quorum(signers))
-
     follows: tuple[Follows, ...] = ()
     shares: tuple[str, ...] = SHARES
 
+    def signers_of(self, sender: Ledger) -> tuple[OfficeId, ...]:
+        """List this ledger's initial signers, sorted by code: its notaries, or else its validators."""
+        if self.notaries:
+            return tuple(sorted(set(self.notaries) & set(sender.offices)))
+        return tuple(sorted(sender.consensus.members))
+
+    def needed(self, model: str, signers: int) -> int:
+        """Count the signatures that a packet needs from a ledger with this consensus model and number of signers."""
+        if self.signatures:
+            return self.signatures
+        if self.notaries:
+            return signers // 2 + 1
+        return MODELS[model].quorum(signers)
+
     def followed_by(self, ledger: str) -> tuple[tuple[DecisionKind, Test], ...]:
-        """The kinds of decision of the other end that this ledger follows, each with its test."""
-        return tuple((kind, one.test) for one in self.follows if one.ledger == ledger for kind in one.decisions)
+        """List the kinds of decision that this ledger follows from the other end, each with its test."""
+        return tuple((kind, entry.test) for entry in self.follows if entry.ledger == ledger for kind in entry.decisions)
 
     def peer_of(self, ledger: str) -> str:
-        """The ledger at the other end."""
+        """Return the name of the ledger at the other end."""
         first, second = self.between
         return second if ledger == first else first
 
 
-def link_between(links: Iterable[LedgerLink], one: str, other: str) -> LedgerLink | None:
-    """The link that joins two ledgers; there is at most one."""
-    return next((link for link in links if set(link.between) == {one, other}), None)
+def link_between(links: Iterable[LedgerLink], first: str, second: str) -> LedgerLink | None:
+    """Find the link that joins two ledgers, or None. There is at most one."""
+    return next((link for link in links if set(link.between) == {first, second}), None)
 
 
 LEDGER: Final = Group(
@@ -192,13 +200,12 @@ LINK: Final = Group(
 )
 
 
-def check_name(leaf: Leaf, noun: str, known: Collection[str], report: ProblemReport) -> bool:
-    """True if the leaf names a ledger or link that exists; else report it (E412)."""
-    if leaf.text in known:
+def check_name(leaf: Leaf, noun: str, known_names: Collection[str], report: ProblemReport) -> bool:
+    """Return whether the leaf names an existing ledger or link (as `noun` says). If not, report it (E412)."""
+    if leaf.text in known_names:
         return True
-    note = did_you_mean(leaf.text, known) or (
-        f"write one of {format_short_list(known)}" if known else f"add it under '{noun}s'"
-    )
+    fallback_note = f"write one of {format_short_list(known_names)}" if known_names else f"add it under '{noun}s'"
+    note = did_you_mean(leaf.text, known_names) or fallback_note
     report.add("E412", leaf.spot, f"there is no {noun} '{truncate(leaf.text)}'", note)
     return False
 
@@ -206,64 +213,77 @@ def check_name(leaf: Leaf, noun: str, known: Collection[str], report: ProblemRep
 def parse_seats(
     top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport
 ) -> dict[str, tuple[OfficeId, ...]]:
-    """The offices of each ledger. Every office sits on at least one."""
-    group = top.block("ledgers") or ParsedMapping(top.position_of("ledgers"))
-    if len(group.key_positions) < 2:
-        said = "'ledgers' needs at least two ledgers"
-        report.add("E206", group.spot, said, "add another, or take 'ledgers' away: a scenario has one ledger")
-    elif len(group.key_positions) > MOST_LEDGERS:
-        said = f"{len(group.key_positions):,} ledgers are more than {MOST_LEDGERS}"
-        report.add("E302", group.spot, said, "write fewer")
-    seats: dict[str, tuple[OfficeId, ...]] = {}
-    for name, block in group.fields.items():
+    """Parse the offices of each ledger, in the order of `offices`. Every office must belong to at least one."""
+    ledgers_block = top.block("ledgers") or ParsedMapping(top.position_of("ledgers"))
+    ledger_count = len(ledgers_block.key_positions)
+    if ledger_count < 2:
+        note = "add another, or take 'ledgers' away: a scenario has one ledger"
+        report.add("E206", ledgers_block.spot, "'ledgers' needs at least two ledgers", note)
+    elif ledger_count > MOST_LEDGERS:
+        report.add("E302", ledgers_block.spot, f"{ledger_count:,} ledgers are more than {MOST_LEDGERS}", "write fewer")
+
+    offices_by_ledger: dict[str, tuple[OfficeId, ...]] = {}
+    for name, block in ledgers_block.fields.items():
         assert isinstance(block, ParsedMapping)
-        # Each ledger gets a folder of its name, and some file systems do not tell capitals from small letters.
-        if twin := next((other for other in seats if other.casefold() == name.casefold()), None):
-            said = f"'{name}' and '{twin}' differ only in capitals"
-            report.add("E408", group.key_positions[name], said, "give one of the two another name")
-        seen: set[str] = set()
-        for leaf in block.items("offices"):
-            assert isinstance(leaf, Leaf)
-            if leaf.text in seen:
-                report.add("E408", leaf.spot, f"the office '{leaf.text}' stands twice", "take one of the two away")
-            seen.add(leaf.text)
-        seats[name] = tuple(office for office in offices if office in seen)
-    idle = [office for office in offices if not any(office in seated for seated in seats.values())]
-    if idle and len(seats) > 1 and not has_errors(report.problems):
-        said = f"{format_short_list(idle)} {'sits' if len(idle) == 1 else 'sit'} on no ledger"
-        report.add("E409", group.spot, said, f"add {idle[0]} to the 'offices' of a ledger, or take it away")
-    return seats
+        # Each ledger gets a folder of its name, and some file systems are case-insensitive.
+        clashing_names = (earlier for earlier in offices_by_ledger if earlier.casefold() == name.casefold())
+        if clashing_name := next(clashing_names, None):
+            message = f"'{name}' and '{clashing_name}' differ only in capitals"
+            report.add("E408", ledgers_block.key_positions[name], message, "give one of the two another name")
+        codes = _read_office_codes(block, report)
+        offices_by_ledger[name] = tuple(office for office in offices if office in codes)
+
+    assigned_offices = {office for ledger_offices in offices_by_ledger.values() for office in ledger_offices}
+    unassigned_offices = [office for office in offices if office not in assigned_offices]
+    if unassigned_offices and len(offices_by_ledger) > 1 and not has_errors(report.problems):
+        verb = "sits" if len(unassigned_offices) == 1 else "sit"
+        message = f"{format_short_list(unassigned_offices)} {verb} on no ledger"
+        note = f"add {unassigned_offices[0]} to the 'offices' of a ledger, or take it away"
+        report.add("E409", ledgers_block.spot, message, note)
+    return offices_by_ledger
+
+
+def _read_office_codes(ledger_block: ParsedMapping, report: ProblemReport) -> set[str]:
+    """Read the codes under a ledger's `offices`, and report duplicates."""
+    codes: set[str] = set()
+    for leaf in ledger_block.items("offices"):
+        assert isinstance(leaf, Leaf)
+        if leaf.text in codes:
+            report.add("E408", leaf.spot, f"the office '{leaf.text}' stands twice", "take one of the two away")
+        codes.add(leaf.text)
+    return codes
 
 
 def parse_links(top: ParsedMapping, ledgers: Collection[str], context: Context) -> tuple[LedgerLink, ...]:
-    """The valid links in file order."""
+    """Parse the valid links in file order."""
     report = context.report
     links: list[LedgerLink] = []
-    for name, block in with_ids(top.blocks("links"), "link"):
-        link: LedgerLink | None = build(LINK, block, context, id=name, line=block.position_of("between").line)
+    for link_id, block in with_ids(top.blocks("links"), "link"):
+        link: LedgerLink | None = build(LINK, block, context, id=link_id, line=block.position_of("between").line)
         ends = [leaf for leaf in block.items("between") if isinstance(leaf, Leaf)]
-        unknown = [leaf for leaf in ends if not check_name(leaf, "ledger", ledgers, report)]
-        if link is None or unknown:
+        unknown_ends = [leaf for leaf in ends if not check_name(leaf, "ledger", ledgers, report)]
+        if link is None or unknown_ends:
             continue
+
         if len(ends) != 2 or ends[0].text == ends[1].text:
-            said = "a link joins two different ledgers"
-            report.add("E409", ends[-1].spot, said, "name two ledgers, and write another link for each further pair")
-        elif earlier := link_between(links, *link.between):
-            said = f"'{earlier.id}' in line {earlier.line} joins these ledgers already, in both directions"
-            report.add("E408", block.position_of("between"), said, "take one of the two away")
-        elif earlier := next((one for one in links if one.id == link.id), None):
-            said = f"the id '{link.id}' stands twice; line {earlier.line} has it already"
-            report.add("E408", block.fields["id"].spot, said, "give one of the two another id")
+            note = "name two ledgers, and write another link for each further pair"
+            report.add("E409", ends[-1].spot, "a link joins two different ledgers", note)
+        elif duplicate := link_between(links, *link.between):
+            message = f"'{duplicate.id}' in line {duplicate.line} joins these ledgers already, in both directions"
+            report.add("E408", block.position_of("between"), message, "take one of the two away")
+        elif duplicate := next((earlier_link for earlier_link in links if earlier_link.id == link.id), None):
+            message = f"the id '{link.id}' stands twice; line {duplicate.line} has it already"
+            report.add("E408", block.fields["id"].spot, message, "give one of the two another id")
         elif not 1 <= link.relayers <= MOST_RELAYERS:
-            said = f"a link has from 1 to {MOST_RELAYERS} relayers"
-            report.add("E302", block.fields["relayers"].spot, said, "write 2; a 'relay' fault can silence them")
+            message = f"a link has from 1 to {MOST_RELAYERS} relayers"
+            report.add("E302", block.fields["relayers"].spot, message, "write 2; a 'relay' fault can silence them")
         else:
             links.append(link)
     return tuple(links)
 
 
 def block_time_us(ledger: Ledger, profiles: Iterable[OfficeProfile], network: Network) -> Micros:
-    """How long a block of this ledger takes without faults: its interval, and its messages on the slowest line."""
+    """Estimate the time for one block without faults: the block interval, plus message delays on the slowest link."""
     consensus = ledger.consensus
     members = [office for office in profiles if office.code in consensus.members]
     slowest_us = max(delays_between(members, network).values(), default=0)
@@ -277,60 +297,91 @@ def check_links(
     block_times_us: Mapping[str, Micros],
     report: ProblemReport,
 ) -> None:
-    """Report a link over which nothing can cross (E609)."""
+    """Report each link that cannot carry packets, because of its notaries, its signatures or its timeouts."""
     for link, block in zip(links, top.blocks("links"), strict=True):
-        smallest = min(link.between, key=lambda name: len(link.signers_of(ledgers[name])))
-        members = len(link.signers_of(ledgers[smallest]))
         _check_notaries(block, link, ledgers, report)
-        if members and link.signatures is not None and not 1 <= link.signatures <= members:
-            has_others = bool(ledgers[smallest].governance.constitution.non_validators)
-            who = "notaries" if link.notaries else "validators" if has_others else "members"
-            said = (
-                f"the proof asks for {link.signatures} signatures, and '{smallest}' has {members} {who}"
-                if link.signatures
-                else "a proof without a signature proves nothing"
-            )
-            note = f"write a number from 1 to {members}, or take 'signatures' away"
-            report.add("E609", block.fields["signatures"].spot, said, note)
-        slowest = max(link.between, key=block_times_us.__getitem__)
-        block_us = -(-block_times_us[slowest] // 1000) * 1000
-        if link.expires_us <= block_us:
-            spot = block.fields["expires"].spot if "expires" in block.fields else block.position_of("between")
-            said = f"packets expire after {format_duration(link.expires_us)}, and one block of '{slowest}' takes "
-            note = f"write 'expires: {format_duration(max(2 * MINUTE, 10 * block_us))}'"
-            report.add("E609", spot, said + format_duration(block_us), note)
-        least_us = LEAST_HEARD_WITHIN_US + 4 * block_us
-        if "heard_within" in block.fields and link.heard_within_us < least_us:
-            said = f"the link would sleep without any fault: a heartbeat and its answer can take {format_duration(least_us)}"
-            report.add("E609", block.fields["heard_within"].spot, said, f"write at least '{format_duration(least_us)}'")
+        _check_signature_count(block, link, ledgers, report)
+        _check_timeouts(block, link, block_times_us, report)
 
 
 def _check_notaries(
     block: ParsedMapping, link: LedgerLink, ledgers: Mapping[str, Ledger], report: ProblemReport
 ) -> None:
-    """A link has notaries exactly under `proof: notaries`, on both its ledgers and on no other."""
+    """Check that a link has notaries only under `proof: notaries`, and then on both its ledgers and on no other."""
     ends = [ledgers[name] for name in link.between]
     if link.proof != "notaries":
         if link.notaries:
-            said = f"'notaries' has no meaning under 'proof: {link.proof}'"
-            report.add("E209", block.key_positions["notaries"], said, "write 'proof: notaries', or take it away")
+            message = f"'notaries' has no meaning under 'proof: {link.proof}'"
+            report.add("E209", block.key_positions["notaries"], message, "write 'proof: notaries', or take it away")
         return
     if not link.notaries:
-        note = f"write 'notaries: {format_inline_list(sorted({office for end in ends for office in end.offices[:3]}))}'"
+        suggested_notaries = sorted({office for end in ends for office in end.offices[:3]})
+        note = f"write 'notaries: {format_inline_list(suggested_notaries)}'"
         report.add("E203", block.fields["proof"].spot, "the link does not say who its notaries are", note)
         return
+
     for leaf in block.items("notaries"):
         if isinstance(leaf, Leaf) and not any(leaf.text in end.offices for end in ends):
-            said = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
-            report.add("E413", leaf.spot, said, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
+            message = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
+            report.add("E413", leaf.spot, message, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
     for end in ends:
         if not link.signers_of(end):
-            said = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
-            report.add("E609", block.fields["notaries"].spot, said, f"add {end.offices[0]}")
+            message = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
+            report.add("E609", block.fields["notaries"].spot, message, f"add {end.offices[0]}")
+
+
+def _check_signature_count(
+    block: ParsedMapping, link: LedgerLink, ledgers: Mapping[str, Ledger], report: ProblemReport
+) -> None:
+    """Check that `signatures` is at least 1, and at most the number of signers of either ledger."""
+    if link.signatures is None:
+        return
+    smaller_ledger = min(link.between, key=lambda name: len(link.signers_of(ledgers[name])))
+    signer_count = len(link.signers_of(ledgers[smaller_ledger]))
+    if not signer_count or 1 <= link.signatures <= signer_count:
+        return
+
+    if link.notaries:
+        signer_noun = "notaries"
+    elif ledgers[smaller_ledger].governance.constitution.non_validators:
+        signer_noun = "validators"
+    else:
+        signer_noun = "members"
+
+    if link.signatures:
+        message = (
+            f"the proof asks for {link.signatures} signatures, and '{smaller_ledger}' has {signer_count} {signer_noun}"
+        )
+    else:
+        message = "a proof without a signature proves nothing"
+    note = f"write a number from 1 to {signer_count}, or take 'signatures' away"
+    report.add("E609", block.fields["signatures"].spot, message, note)
+
+
+def _check_timeouts(
+    block: ParsedMapping, link: LedgerLink, block_times_us: Mapping[str, Micros], report: ProblemReport
+) -> None:
+    """Check that `expires` and `heard_within` leave time for the blocks of the slower ledger."""
+    slower_ledger = max(link.between, key=block_times_us.__getitem__)
+    block_us = -(-block_times_us[slower_ledger] // 1000) * 1000  # rounded up to whole milliseconds
+    if link.expires_us <= block_us:
+        position = block.fields["expires"].spot if "expires" in block.fields else block.position_of("between")
+        message = (
+            f"packets expire after {format_duration(link.expires_us)}, "
+            f"and one block of '{slower_ledger}' takes {format_duration(block_us)}"
+        )
+        note = f"write 'expires: {format_duration(max(2 * MINUTE, 10 * block_us))}'"
+        report.add("E609", position, message, note)
+
+    minimum_us = LEAST_HEARD_WITHIN_US + 4 * block_us
+    if "heard_within" in block.fields and link.heard_within_us < minimum_us:
+        minimum = format_duration(minimum_us)
+        message = f"the link would sleep without any fault: a heartbeat and its answer can take {minimum}"
+        report.add("E609", block.fields["heard_within"].spot, message, f"write at least '{minimum}'")
 
 
 def model_lines(ledger: Ledger) -> dict[str, list[Line]]:
-    """The lines of a ledger's `consensus` and `governance`, as they would stand at the top of a file."""
+    """Write a ledger's `consensus` and `governance` as top-level lines of a scenario file, by key."""
     return {
         "consensus": list(consensus_lines(ledger.consensus, len(ledger.offices))),
         "governance": list(governance_lines(ledger.governance)),
@@ -340,7 +391,10 @@ def model_lines(ledger: Ledger) -> dict[str, list[Line]]:
 def ledger_lines(
     ledgers: Iterable[Ledger], links: Sequence[LedgerLink], inherited: Collection[tuple[str, str]] = ()
 ) -> Iterator[Line]:
-    """The ledgers and links as lines of a scenario file, without the keys `inherited`, each with its ledger."""
+    """Write `ledgers` and `links` as lines of a scenario file.
+
+    `inherited` has the pairs (key, ledger) to leave out, because that ledger takes the key from the top level.
+    """
     yield Line("ledgers:", "ledgers")
     for ledger in ledgers:
         path = f"ledgers.{ledger.name}"
@@ -349,8 +403,11 @@ def ledger_lines(
         if ledger.is_registry:
             yield Line("    role: registry", f"{path}.role")
         for key, lines in model_lines(ledger).items():
-            for line in () if (key, ledger.name) in inherited else lines:
+            if (key, ledger.name) in inherited:
+                continue
+            for line in lines:
                 yield replace(line, text=f"    {line.text}", path=line.path and f"{path}.{line.path}")
+
     yield Line("links:" if links else "links: []")
     for link in links:
         yield from entry_lines(write_fields(LINK.fields, link), link.line)

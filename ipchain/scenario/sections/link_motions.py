@@ -1,7 +1,7 @@
-"""The two motions about a link, as a scenario writes them: `reopens: LINK` and `releases: STEP`.
+"""The two motions about a link between ledgers that a scenario can only draft: `reopens: LINK` and `releases: STEP`.
 
-Both are an `upgrade`. The ledger needs the signers of the link or the number of the packet, which only the run knows.
-So the scenario holds a draft of the version, and `ipchain.ecosystem.link_motions` completes it.
+Both are an `upgrade`. The ledger needs the link's signers or the packet's number, which are known only during the run.
+So the scenario holds a draft as the upgrade's version, and `ipchain.ecosystem.link_motions` completes it.
 """
 
 from typing import Final
@@ -13,16 +13,19 @@ ABOUT_A_LINK: Final = ("reopens", "releases")
 
 
 def draft(key: str, name: str) -> Upgrade:
-    """The motion for one of `ABOUT_A_LINK` and the link or step that it names."""
+    """Draft the motion for a key of `ABOUT_A_LINK`, and the link or step that the key names."""
     return Upgrade(f"link {key} {name}")
 
 
 def change_of(content: Content) -> LinkChange | None:
-    """What a motion with `link` changes; None for any other. It needs no draft."""
+    """Parse the change that a motion with the key `link` makes, which needs no draft. None for any other motion."""
     return change_in(content.version) if isinstance(content, Upgrade) else None
 
 
 def drafted(content: Content) -> tuple[str, str]:
-    """The key and the name of a draft; both empty for any other motion."""
-    words = content.version.split(" ") if isinstance(content, Upgrade) else []
-    return (words[1], words[2]) if len(words) == 3 and words[0] == "link" and words[1] in ABOUT_A_LINK else ("", "")
+    """Parse a draft into its key and the name of its link or step. Both are empty for any other motion."""
+    if isinstance(content, Upgrade):
+        match content.version.split(" "):
+            case ["link", key, name] if key in ABOUT_A_LINK:
+                return key, name
+    return "", ""

@@ -1,4 +1,4 @@
-"""The keys that shape a load: its mix of acts, changes of its rate, its clients, its size, and a file to replay."""
+"""The keys that shape a background load: its mix of acts, rate changes, clients, request size, and a file to replay."""
 
 import re
 from datetime import date
@@ -31,7 +31,7 @@ MOST_CLIENTS: Final = 10_000
 
 @replaceable
 class RateChange(Struct, frozen=True):
-    """The rate from `at_us` on. With `ramp`, the rate before moves to it evenly."""
+    """A new rate from `at_us` on. With `ramp`, the previous rate changes linearly to reach it at that time."""
 
     at_us: Micros
     rate: Fraction
@@ -40,14 +40,14 @@ class RateChange(Struct, frozen=True):
 
 @replaceable
 class Renewals(Struct, frozen=True):
-    """A load files `count` rights, and renews each of them from `from_us` on."""
+    """The plan of a load that files `count` rights, and renews each of them from `from_us` on."""
 
     count: int
     from_us: Micros
 
 
 class DatedAct(NamedTuple):
-    """An act to replay. `place` lies between the start of the first day (0) and the end of the last (1)."""
+    """An act to replay. `place` is its time, scaled from 0 (start of the first day) to 1 (end of the last day)."""
 
     place: Fraction
     verb: str
@@ -58,9 +58,9 @@ class DatedAct(NamedTuple):
 
 
 def load_of(reference: str) -> str:
-    """The id of the load whose request this is, as in `filings/EM/7`; empty for another reference."""
-    found = re.fullmatch(r"([^/]+)/[A-Z][A-Z0-9]+/\d+", reference)
-    return found[1] if found else ""
+    """Extract the load's id from a request's reference, such as `filings/EM/7`. Empty if it is not from a load."""
+    match = re.fullmatch(r"([^/]+)/[A-Z][A-Z0-9]+/\d+", reference)
+    return match[1] if match else ""
 
 
 TO_OTHERS: Final = {"extend": "an extension to an office of 'to'", "move": "a move of the title to an office of 'to'"}
@@ -69,7 +69,7 @@ ACT_WORDS: Final = OneOf(
     {"register": "a filing", "assign": "a sale", "license": "a licence", "renew": "a renewal", **TO_OTHERS},
 )
 
-_CHANGE: Final = Group(
+_RATE_CHANGE: Final = Group(
     "change of rate",
     with_defaults(
         RateChange,
@@ -98,7 +98,7 @@ _RENEWALS: Final = Group(
 SHAPE_KEYS: Final = (
     Key("mix", MappingOf(ACT_WORDS, Scalar("whole")), "the weight of each act", default="only filings"),
     Key("to", ListOf(Scalar("office"), unique=True), "where the mix extends and moves rights to", since=EDITION_2027),
-    Key("changes", ListOf(_CHANGE), "later rates, in order", default="none"),
+    Key("changes", ListOf(_RATE_CHANGE), "later rates, in order", default="none"),
     Key(
         "clients",
         Scalar("whole"),
@@ -114,40 +114,60 @@ SHAPE_EXCLUSIVE: Final = (("model", "changes", "clients", "replay", "renewals"),
 
 
 def check_shape(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    """Report a mix without filings or without its offices, changes out of order, and too many clients or bytes."""
+    """Report the keys of a load that are out of range, or that do not fit together."""
+    report = context.report
+    _check_mix(fields, block, context)
+    if fields.get("clients", 0) > MOST_CLIENTS:
+        message = f"an office has at most {MOST_CLIENTS:,} clients"
+        report.add("E302", block.position_of("clients"), message, "write less")
+    if fields.get("size_bytes", 0) > MOST_REQUEST_BYTES:
+        message = "such a filing does not fit into an entry"
+        report.add("E302", block.position_of("size"), message, f"write at most '{MOST_REQUEST_BYTES} B'")
+
+    renewals = fields.get("renewals")
+    if renewals and "rate" in fields:
+        _check_renewals(renewals, fields, block, context)
+    _check_rate_changes(fields, block, context)
+
+
+def _check_mix(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Check that a mix has filings, and that `to` is written exactly if some act goes to another office."""
     report = context.report
     if "mix" in fields and not dict(fields["mix"]).get("register"):
-        said = "the other acts concern the rights that this load files, and it files none"
-        report.add("E302", block.position_of("mix"), said, "add 'register: 1'")
-    goes = [verb for verb, _ in fields.get("mix", ()) if verb in TO_OTHERS]
-    if goes and "to" not in block.key_positions:
-        report.add("E203", block.position_of("mix"), f"'{goes[0]}' needs the key 'to'", "write 'to: [JP]'")
-    elif "to" in block.key_positions and not goes and block.is_whole():
+        message = "the other acts concern the rights that this load files, and it files none"
+        report.add("E302", block.position_of("mix"), message, "add 'register: 1'")
+
+    outbound_verbs = [verb for verb, _ in fields.get("mix", ()) if verb in TO_OTHERS]
+    has_destinations = "to" in block.key_positions
+    if outbound_verbs and not has_destinations:
+        report.add("E203", block.position_of("mix"), f"'{outbound_verbs[0]}' needs the key 'to'", "write 'to: [JP]'")
+    elif has_destinations and not outbound_verbs and block.is_whole():
         report.add("E209", block.key_positions["to"], "no act of this load goes anywhere", "add 'extend: 1' to 'mix'")
-    if fields.get("clients", 0) > MOST_CLIENTS:
-        report.add(
-            "E302", block.position_of("clients"), f"an office has at most {MOST_CLIENTS:,} clients", "write less"
-        )
-    if fields.get("size_bytes", 0) > MOST_REQUEST_BYTES:
-        said = "such a filing does not fit into an entry"
-        report.add("E302", block.position_of("size"), said, f"write at most '{MOST_REQUEST_BYTES} B'")
-    if (renewals := fields.get("renewals")) and "rate" in fields:
-        _check_renewals(renewals, fields, block, context)
-    before_us = fields["from_us"]
-    if not all(fields.get("changes", ())):
-        del fields["changes"]  # one is wrong, and has been reported
-    for change in fields.get("changes", ()):
-        if not before_us < change.at_us <= fields["until_us"]:
-            said = "each change comes after the one before, and inside the time of the load"
-            report.add("E503", block.position_of("changes"), said, "write the moments in ascending order")
-            return
-        before_us = change.at_us
 
 
 def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, context: Context) -> None:
-    offices = 1 if fields["shared"] else max(len(fields["at_offices"]), 1)
-    takes_us = int(renewals.count * SECOND / (fields["rate"] * offices))
-    if not fields["from_us"] + takes_us <= renewals.from_us <= fields["until_us"] - takes_us:
-        said = f"at this rate, the filings and then the renewals take {format_duration(takes_us)} each, and do not fit"
+    """Check that the filings end before the renewals begin, and that the renewals end before the load does."""
+    office_count = 1 if fields["shared"] else max(len(fields["at_offices"]), 1)
+    phase_us = int(renewals.count * SECOND / (fields["rate"] * office_count))
+    if not fields["from_us"] + phase_us <= renewals.from_us <= fields["until_us"] - phase_us:
+        message = (
+            f"at this rate, the filings and then the renewals take {format_duration(phase_us)} each, and do not fit"
+        )
         note = "begin the renewals after the filings, or raise 'rate' or 'duration'"
-        context.report.add("E503", block.position_of("renewals"), said, note)
+        context.report.add("E503", block.position_of("renewals"), message, note)
+
+
+def _check_rate_changes(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Check that the changes are in ascending order, and within the time of the load."""
+    changes = fields.get("changes", ())
+    if not all(changes):
+        del fields["changes"]  # an invalid change is None, and has been reported
+        return
+
+    previous_us = fields["from_us"]
+    for change in changes:
+        if not previous_us < change.at_us <= fields["until_us"]:
+            message = "each change comes after the one before, and inside the time of the load"
+            context.report.add("E503", block.position_of("changes"), message, "write the moments in ascending order")
+            return
+        previous_us = change.at_us

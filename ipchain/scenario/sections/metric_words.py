@@ -1,6 +1,6 @@
-"""Declares each metric once: what it means, its unit and statistics, and what callers need to know about it.
+"""Declare each metric once: its meaning, its unit, its statistics, and how a scenario can filter it.
 
-Not here: how it is counted (the `RULES` of a module in `ipchain.metrics`), and its sentences (the language files).
+The modules of `ipchain.metrics` compute the metrics (see their `RULES`). The language files describe them in reports.
 """
 
 from collections.abc import Mapping
@@ -18,70 +18,72 @@ DEFINITIONS: Final = Section("metrics")
 
 
 class Metric(Struct, frozen=True):
-    """A figure that a run yields."""
+    """The declaration of a quantity that is measured in a run."""
 
     name: str
     meaning: str
-    """For the reference and the schema of scenario files."""
+    """The description in the reference and the JSON Schema of scenario files."""
     unit: Unit
     stats: tuple[str, ...]
-    """The statistics that tables show. The first is taken unless another is named."""
+    """The statistics that tables show. The first is the default."""
     counts: str = ""
-    """What it counts, where that says more than `unit`."""
+    """The name of the things counted, where that is more specific than `unit`."""
     needs: Literal["", "requests", "motions", "holdings", "costs", "clients", "witness"] = ""
-    """What a scenario must have for it to get a sample."""
+    """What a scenario must contain for the metric to have any samples."""
     by_verb: bool = False
-    """`of` can narrow it."""
+    """Whether the key `of` can restrict it to one verb."""
     by_office: bool = False
-    """`at_office` can narrow it."""
+    """Whether the key `at_office` can restrict it to one office."""
     by_kind: bool = False
-    """Its detail has each kind of message."""
+    """Whether its details are broken down by kind of message."""
     is_one_figure: bool = False
-    """A run has one figure of it, and no statistic but the first."""
+    """Whether a run yields a single value, so that only the first statistic applies."""
     more_is_better: bool = False
-    """Decides which of several ledgers is the worst."""
+    """The direction of the metric, which decides which of several ledgers is the worst."""
     unavailable: bool = False
     source: str = "docs/results.md"
+    """The page that documents the metric, or the reference to its plugin."""
     is_whole_run: bool = False
-    """It has no time window, and no statistic but those of `stats`."""
+    """Whether it always covers the whole run. It then takes no time window, and only the statistics in `stats`."""
     without_sample: str = "no-sample"
-    """The sentence `limit.<key>` that says why a run has no value."""
+    """The key of the sentence `limit.<key>` that explains why a run has no value."""
     is_plugin: bool = False
 
     @property
     def stat(self) -> str:
-        """Its own statistic."""
+        """The default statistic."""
         return self.stats[0]
 
     @property
     def stored_unit(self) -> str:
-        """The unit as measurements and tables name it."""
+        """The name of the unit in stored measurements and in tables."""
         return self.counts or {"time": "us", "per second": "1/s"}.get(self.unit, self.unit)
 
     @property
     def definition(self) -> str:
-        """Exactly what is counted, in English. That of a plugin is its docstring."""
-        own_words = f"{self.meaning}."
-        return own_words if self.is_plugin else str(DEFINITIONS.get(self.name, own_words))
+        """The exact definition, in English. A plugin's metric is defined by its docstring."""
+        fallback = f"{self.meaning}."
+        return fallback if self.is_plugin else str(DEFINITIONS.get(self.name, fallback))
 
 
-def _of_plugin(plugin: Plugin) -> Metric:
-    described, stats = plugin.description, ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
-    meaning = described.meaning or plugin.name
-    return Metric(plugin.name, meaning, described.unit, stats, source=plugin.reference, is_plugin=True)
+def _build_plugin_metric(plugin: Plugin) -> Metric:
+    description = plugin.description
+    meaning = description.meaning or plugin.name
+    stats = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
+    return Metric(plugin.name, meaning, description.unit, stats, source=plugin.reference, is_plugin=True)
 
 
-def _table(*metrics: Metric) -> Mapping[str, Metric]:
-    return catalogue("metric", {metric.name: metric for metric in metrics}, _of_plugin)
+def _build_catalogue(*metrics: Metric) -> Mapping[str, Metric]:
+    return catalogue("metric", {metric.name: metric for metric in metrics}, _build_plugin_metric)
 
 
-_OF_REQUESTS: Final = ("p95", "median", "p90", "p99", "mean", "min", "max")
-_OF_BLOCKS: Final = ("median", "p90", "p95", "p99", "mean", "min", "max")
-_OF_OFFICES: Final = ("max", "mean", "min", "total")
-_OF_PAIRS: Final = ("min", "mean", "max")
-_COSTS: Final = "docs/costs.md"
-_LINKS: Final = "docs/several-ledgers.md"
-_REGISTRY: Final = "docs/common-identity.md"
+_REQUEST_STATS: Final = ("p95", "median", "p90", "p99", "mean", "min", "max")
+_BLOCK_STATS: Final = ("median", "p90", "p95", "p99", "mean", "min", "max")
+_OFFICE_STATS: Final = ("max", "mean", "min", "total")
+_PAIR_STATS: Final = ("min", "mean", "max")
+_COSTS_PAGE: Final = "docs/costs.md"
+_LINKS_PAGE: Final = "docs/several-ledgers.md"
+_REGISTRY_PAGE: Final = "docs/common-identity.md"
 
 _INTEROPERABILITY: Final = (
     Metric(
@@ -121,18 +123,18 @@ _INTEROPERABILITY: Final = (
     ),
     Metric(
         "mapping_coverage", "share of an office's status codes with a common word at both offices of a pair", "share",
-        _OF_PAIRS, more_is_better=True, without_sample="no-pair",
+        _PAIR_STATS, more_is_better=True, without_sample="no-pair",
     ),
     Metric(
-        "sourced_mapping_coverage", "'mapping_coverage' by published sources alone", "share", _OF_PAIRS,
+        "sourced_mapping_coverage", "'mapping_coverage' by published sources alone", "share", _PAIR_STATS,
         more_is_better=True, without_sample="no-pair",
     ),
     Metric(
-        "status_agreement", "Cohen's kappa of the status words of a pair of offices, from -1 to 1", "kappa", _OF_PAIRS,
-        more_is_better=True, without_sample="no-kappa",
+        "status_agreement", "Cohen's kappa of the status words of a pair of offices, from -1 to 1", "kappa",
+        _PAIR_STATS, more_is_better=True, without_sample="no-kappa",
     ),
     Metric(
-        "sourced_status_agreement", "'status_agreement' by published sources alone", "kappa", _OF_PAIRS,
+        "sourced_status_agreement", "'status_agreement' by published sources alone", "kappa", _PAIR_STATS,
         more_is_better=True, without_sample="no-kappa",
     ),
     Metric(
@@ -141,40 +143,46 @@ _INTEROPERABILITY: Final = (
     ),
 )  # fmt: skip
 
-_IN_A_RUN: Final = (
-    Metric("office_storage", "what an office adds to its store", "bytes", _OF_OFFICES, by_office=True, source=_COSTS),
-    Metric("office_traffic", "what an office sends and receives", "bytes", _OF_OFFICES, by_office=True, source=_COSTS),
+_OFFICE_COSTS: Final = (
     Metric(
-        "office_processor_time", "how long an office's processor works; needs 'costs'", "time", _OF_OFFICES,
-        needs="costs", by_office=True, source=_COSTS,
+        "office_storage", "what an office adds to its store", "bytes", _OFFICE_STATS, by_office=True,
+        source=_COSTS_PAGE,
+    ),
+    Metric(
+        "office_traffic", "what an office sends and receives", "bytes", _OFFICE_STATS, by_office=True,
+        source=_COSTS_PAGE,
+    ),
+    Metric(
+        "office_processor_time", "how long an office's processor works; needs 'costs'", "time", _OFFICE_STATS,
+        needs="costs", by_office=True, source=_COSTS_PAGE,
     ),
 )  # fmt: skip
 
 PER_YEAR: Final[Mapping[str, str]] = MappingProxyType(
-    {one.name: f"{one.name.removeprefix('office_')}_per_year" for one in _IN_A_RUN}
+    {metric.name: f"{metric.name.removeprefix('office_')}_per_year" for metric in _OFFICE_COSTS}
 )
-"""The metrics of what an office pays, each with that of its yearly amount. Each office is one sample."""
+"""Maps each metric of an office's costs to the metric of its yearly amount. Each office is one sample."""
 
 PAID: Final = (*PER_YEAR, *PER_YEAR.values())
 
 WITH_FRAMES: Final[Mapping[str, str]] = MappingProxyType(
     {"bytes_per_final": "wire_bytes_per_final", "bytes_per_decision": "wire_bytes_per_decision"}
 )
-"""The metrics of payloads, each with that of the bytes that travel."""
+"""Maps each metric of payload bytes to the metric of the bytes on the wire, which include framing."""
 
-METRICS: Final = _table(
+METRICS: Final = _build_catalogue(
     Metric(
-        "time_to_final", "from the moment a request was due until its office holds it as final", "time", _OF_REQUESTS,
+        "time_to_final", "from the moment a request was due until its office holds it as final", "time", _REQUEST_STATS,
         needs="requests", by_verb=True, by_office=True,
     ),
     Metric(
-        "time_to_everywhere", "from the moment a request was due until every office holds it", "time", _OF_REQUESTS,
+        "time_to_everywhere", "from the moment a request was due until every office holds it", "time", _REQUEST_STATS,
         needs="requests", by_verb=True, by_office=True,
     ),
     Metric(
         "time_to_reply",
         "from the moment a request of the load was due until its client has the reply; needs 'clients'", "time",
-        _OF_REQUESTS, needs="clients", by_verb=True, by_office=True,
+        _REQUEST_STATS, needs="clients", by_verb=True, by_office=True,
     ),
     Metric(
         "throughput", "entries that become final per second", "per second", ("mean", "min", "max"), counts="entries/s",
@@ -194,8 +202,8 @@ METRICS: Final = _table(
         is_one_figure=True,
     ),
     Metric("bytes_per_final", "bytes sent for each final entry", "bytes", ("mean",), is_one_figure=True),
-    Metric("proposal_to_first_commit", "from a proposal until the first office commits it", "time", _OF_BLOCKS),
-    Metric("proposal_to_last_commit", "from a proposal until the last office commits it", "time", _OF_BLOCKS),
+    Metric("proposal_to_first_commit", "from a proposal until the first office commits it", "time", _BLOCK_STATS),
+    Metric("proposal_to_last_commit", "from a proposal until the last office commits it", "time", _BLOCK_STATS),
     Metric(
         "messages_per_decision", "messages sent for each block with entries", "count", ("mean",), counts="messages",
         by_kind=True, is_one_figure=True,
@@ -250,10 +258,10 @@ METRICS: Final = _table(
         "wire_bytes_per_decision", "bytes sent for each block with entries, with frames", "bytes", ("mean",),
         by_kind=True, is_one_figure=True,
     ),
-    *_IN_A_RUN,
+    *_OFFICE_COSTS,
     *(
-        replace(one, name=PER_YEAR[one.name], meaning=f"'{one.name}' in a year at the same pace")
-        for one in _IN_A_RUN
+        replace(metric, name=PER_YEAR[metric.name], meaning=f"'{metric.name}' in a year at the same pace")
+        for metric in _OFFICE_COSTS
     ),
     Metric(
         "lapsed_by_delay", "rights that ended although their renewal or fee was handed in in time", "count", ("total",),
@@ -276,40 +284,40 @@ METRICS: Final = _table(
         for metric in _INTEROPERABILITY
     ),
 )  # fmt: skip
-"""The metrics of one ledger, in the order of tables. A new one goes last."""
+"""The metrics of one ledger, in the order in which tables show them. Add a new one at the end."""
 
-REGISTRY_METRICS: Final = _table(
+REGISTRY_METRICS: Final = _build_catalogue(
     Metric(
         "revocation_time", "from a revocation on the registry until the key counts nowhere", "time",
-        ("max", "median", "mean", "min"), source=_REGISTRY,
+        ("max", "median", "mean", "min"), source=_REGISTRY_PAGE,
     ),
     Metric(
         "holder_precision", "share of the joined pairs of spellings that are one holder", "share", ("mean",),
-        source=_REGISTRY,
+        source=_REGISTRY_PAGE,
     ),
     Metric(
         "holder_recall", "share of the pairs of spellings of one holder that are joined", "share", ("mean",),
-        source=_REGISTRY,
+        source=_REGISTRY_PAGE,
     ),
 )  # fmt: skip
 """The metrics of a registry of identities."""
 
-LINK_METRICS: Final = _table(
+LINK_METRICS: Final = _build_catalogue(
     Metric(
         "recognised", "share of the answered packets that took effect", "share", ("mean",), by_office=True,
-        source=_LINKS,
+        source=_LINKS_PAGE,
     ),
     Metric(
         "crossing_time", "from sending a packet until its answer is back", "time",
-        ("median", "p95", "mean", "min", "max"), by_office=True, source=_LINKS,
+        ("median", "p95", "mean", "min", "max"), by_office=True, source=_LINKS_PAGE,
     ),
     Metric(
         "transit_time", "how long a title is on its way between ledgers", "time",
-        ("max", "median", "p95", "mean", "min"), by_office=True, source=_LINKS,
+        ("max", "median", "p95", "mean", "min"), by_office=True, source=_LINKS_PAGE,
     ),
     Metric(
         "legal_gap", "licences on record for an office that refused them", "count", ("total",), counts="licences",
-        by_office=True, source=_LINKS,
+        by_office=True, source=_LINKS_PAGE,
     ),
     Metric(
         "followed", "share of the answered decisions that were followed", "share", ("mean",), by_office=True,
@@ -318,19 +326,19 @@ LINK_METRICS: Final = _table(
     *REGISTRY_METRICS.values(),
     Metric(
         "crossed", "entries that one ledger would have judged otherwise", "count", ("total",), counts="entries",
-        by_office=True, source=_LINKS,
+        by_office=True, source=_LINKS_PAGE,
     ),
     Metric(
         "news_time", "from a change of a shared right until its last copy", "time",
-        ("max", "median", "p95", "mean", "min"), source=_LINKS,
+        ("max", "median", "p95", "mean", "min"), source=_LINKS_PAGE,
     ),
 )  # fmt: skip
-"""The metrics that need several ledgers. `at_office` narrows them to the receiving office."""
+"""The metrics that need several ledgers. `at_office` restricts them to the receiving office."""
 
-ANY_METRIC: Final = _table(*METRICS.values(), *LINK_METRICS.values())
+ANY_METRIC: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
 
 OPEN_TO_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
-"""Built-in metrics that are newer than plugins. A plugin may have had such a name before, so it hides the metric."""
+"""The built-in metrics that are newer than plugins. A plugin may already use such a name, so it takes precedence."""
 
 STATS: Final[Mapping[str, str]] = MappingProxyType(
     {

@@ -1,14 +1,14 @@
-"""The keys under `network`, the profiles in `nodes/networks/`, and the delay of each pair of offices.
+"""The network model of a scenario: the keys under `network`, and the one-way delay between each pair of offices.
 
-A profile gives the defaults. A pair's delay comes from the first of these: its link, a table of measurements, the
-profile's fixed delay, the distance between the cities.
+A profile from `nodes/networks/` gives the defaults. The delay of a pair comes from the first of these that is given:
+its own link, a table of measurements, the profile's fixed delay, the distance between the offices' cities.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import cache
-from itertools import permutations
+from itertools import combinations, permutations
 from typing import Final, Literal, cast
 
 from msgspec import Struct
@@ -16,7 +16,7 @@ from msgspec import Struct
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
+from ipchain.problems import ScenarioError, truncate
 from ipchain.scenario.data.delay_table import Samples, read_delays, read_samples
 from ipchain.scenario.data.distances import one_way_delay_us
 from ipchain.scenario.data.offices import OfficeProfile
@@ -35,19 +35,17 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.figures import format_duration, share_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
-from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
-from ipchain.scenario.yaml.tree import read_tree
-from ipchain.scenario.yaml.values import duration, free_text, share, speed
+from ipchain.scenario.sections.network_profile import parse_network_profile
 from ipchain.scenario.yaml.writing import Line, in_braces
 from ipchain.structs import replaceable
 
 
 @replaceable
 class Jitter(Struct, frozen=True):
-    """The spread of a delay, as a share of it or in microseconds.
+    """The variation of a delay, as a share of the delay or in microseconds.
 
-    Shape `normal` uses it as standard deviation and never goes below a tenth of the delay. `uniform` draws from delay
-    +- jitter. `exponential` adds a draw with the jitter as its mean.
+    Its meaning depends on the network's shape. `normal` uses it as the standard deviation, and never goes below a tenth
+    of the delay. `uniform` draws from delay +- jitter. `exponential` adds a draw with the jitter as its mean.
     """
 
     share: Fraction = Fraction(0)
@@ -59,7 +57,10 @@ Shape = Literal["normal", "uniform", "exponential", "measured"]
 
 @replaceable
 class Link(Struct, frozen=True):
-    """One pair of offices that differs from the profile. One way only when `one_way`: from first to second."""
+    """The settings of one pair of offices. A value of None keeps the network's default.
+
+    The settings apply in both directions, or with `one_way` only from `first` to `second`.
+    """
 
     first: OfficeId
     second: OfficeId
@@ -95,106 +96,98 @@ class Network(Struct, frozen=True):
     delays_us: Mapping[tuple[OfficeId, OfficeId], Micros] = {}
     delays_file: str = ""
     delay_model: Plugin | None = None
-    """The plugin that `shape` names."""
+    """The plugin that draws the delays, if `shape` names one."""
     samples: Mapping[tuple[OfficeId, OfficeId], Samples] = {}
-    """For the shape `measured`. `delays_us` then has their medians."""
+    """The measurements for the shape `measured`. `delays_us` then has their medians."""
 
     def samples_of(self, sender: OfficeId, receiver: OfficeId) -> Samples | None:
-        """The measurements of this direction, else of the other."""
+        """Find the measurements for this direction, or else for the opposite one. Return None if there are none."""
         return self.samples.get((sender, receiver)) or self.samples.get((receiver, sender))
 
     def loss_of(self, sender: OfficeId, receiver: OfficeId) -> Fraction:
-        """The general loss together with the measured one."""
+        """Compute the probability that a message is lost, from the general loss and the pair's measured loss."""
         samples = self.samples_of(sender, receiver)
-        return self.loss if samples is None else 1 - (1 - self.loss) * (1 - samples.loss)
+        if samples is None:
+            return self.loss
+        return 1 - (1 - self.loss) * (1 - samples.loss)
 
 
 Pair = tuple[OfficeId, OfficeId]
-Topology = Literal["mesh", "links"]
 
-BY_DISTANCE: Final = "by distance"
-BY_TABLE: Final = "by table"
-NO_LIMIT: Final = "no limit"
-
-_KEYS: Final = (
-    "name", "about", "topology", "delay", "jitter", "shape", "loss", "duplicate", "bandwidth", "disk",
-)  # fmt: skip
-_MEASURED: Final = "measured"
-_TOPOLOGIES: Final[Mapping[str, Topology]] = {"mesh": "mesh", "links": "links"}
-_SHAPES: Final[Mapping[str, Shape]] = {"normal": "normal", "uniform": "uniform", "exponential": "exponential"}
+_MEASURED: Final = "measured"  # the name of both a profile and a shape
 
 
 @cache
 def known_networks() -> Mapping[str, str]:
-    """The network profiles by name, with one line about each; sorted by name."""
+    """Return the one-line description of each shipped network profile, sorted by name."""
     folder = shipped("nodes") / "networks"
     names = sorted(file.name.removesuffix(".yaml") for file in folder.iterdir() if file.name.endswith(".yaml"))
-    return {name: _file(name)[1] for name in names}
+    return {name: _load_shipped_profile(name)[1] for name in names}
 
 
 @cache
 def load_network(profile: str) -> Network:
-    """The defaults of a profile. Raises UsageError for a profile that no shipped file has."""
+    """Load the network that a shipped profile describes. Raise UsageError for an unknown profile."""
     if profile not in known_networks():
-        known = ", ".join(known_networks())
-        raise UsageError(f"there is no network profile '{truncate(profile)}'; there are {known}")
-    return _file(profile)[0]
+        known_names = ", ".join(known_networks())
+        raise UsageError(f"there is no network profile '{truncate(profile)}'; there are {known_names}")
+    return _load_shipped_profile(profile)[0]
+
+
+@cache
+def _load_shipped_profile(profile: str) -> tuple[Network, str]:
+    raw = (shipped("nodes") / "networks" / f"{profile}.yaml").read_bytes()
+    return read_network(raw, f"nodes/networks/{profile}.yaml")
+
+
+def read_network(raw: bytes, name: str) -> tuple[Network, str]:
+    """Read the network and its description from a profile's file. Raise ScenarioError with all its problems."""
+    profile = parse_network_profile(raw, name)
+    network = Network(
+        profile=profile.name,
+        topology=profile.topology,
+        delay_us=profile.delay_us,
+        jitter=_build_jitter(profile.jitter),
+        shape=profile.shape,
+        loss=profile.loss,
+        duplicate=profile.duplicate,
+        bandwidth_bps=profile.bandwidth_bps,
+        disk_us=profile.disk_us,
+    )
+    return network, profile.about
+
+
+def _build_jitter(spread: Fraction | Micros) -> Jitter:
+    return Jitter(absolute_us=spread) if isinstance(spread, int) else Jitter(share=spread)
 
 
 def delays_between(offices: Sequence[OfficeProfile], network: Network) -> Mapping[Pair, Micros]:
-    """One-way delay in microseconds for every ordered pair of two different offices, whether or not a link exists.
+    """Compute the one-way delay for every ordered pair of different offices, whether or not they have a link.
 
-    Raises UsageError where delays come from a table that does not have a pair.
+    Raise UsageError if the delays come from a table that lacks a pair.
     """
-    stated: dict[Pair, Micros] = {}
+    link_delays: dict[Pair, Micros] = {}
     for link in network.links:
         if link.delay_us is not None:
-            stated[link.first, link.second] = link.delay_us
+            link_delays[link.first, link.second] = link.delay_us
             if not link.one_way:
-                stated[link.second, link.first] = link.delay_us
+                link_delays[link.second, link.first] = link.delay_us
+
     delays: dict[Pair, Micros] = {}
     for sender, receiver in permutations(offices, 2):
         pair = (sender.code, receiver.code)
-        delays[pair] = stated[pair] if pair in stated else _delay_us(sender, receiver, network)
+        delays[pair] = link_delays[pair] if pair in link_delays else _find_default_delay_us(sender, receiver, network)
     return delays
 
 
-def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network:
-    """The same network with its measured delays as one-way links, so that it needs no file of delays."""
-    if not network.delays_us:
-        return network
-    stated = {(link.first, link.second): link for link in network.links}
-    stated |= {(link.second, link.first): link for link in network.links if not link.one_way}
-    links = tuple(
-        replace(stated.get(pair, Link(*pair)), first=pair[0], second=pair[1], delay_us=delay_us, one_way=True)
-        for pair, delay_us in delays_between(offices, network).items()
-        if network.topology == "mesh" or pair in stated
-    )
-    if network.samples:
-        links = tuple(_like_samples(one, network) for one in links)
-        network = replace(network, shape="uniform", samples={})
-    return replace(network, profile="geographic", links=links, delays_us={}, delays_file="")
-
-
-def _like_samples(link: Link, network: Network) -> Link:
-    """The link with the measured loss, and with an even spread that has the same distance between its quartiles."""
-    samples = network.samples_of(link.first, link.second)
-    assert samples is not None, link
-    delays_us = samples.delays_us
-    spread_us = delays_us[3 * len(delays_us) // 4] - delays_us[len(delays_us) // 4]
-    loss = Fraction(round(network.loss_of(link.first, link.second) * 10_000), 10_000)
-    return replace(
-        link, jitter=link.jitter or Jitter(absolute_us=spread_us), loss=loss if link.loss is None else link.loss
-    )
-
-
-def _delay_us(sender: OfficeProfile, receiver: OfficeProfile, network: Network) -> Micros:
+def _find_default_delay_us(sender: OfficeProfile, receiver: OfficeProfile, network: Network) -> Micros:
+    """Find the delay of a pair for which no link gives one."""
     if network.delays_us or network.profile == _MEASURED:
-        there, back = (sender.code, receiver.code), (receiver.code, sender.code)
-        measured = network.delays_us.get(there) or network.delays_us.get(back)
-        if measured is None:
+        table = network.delays_us
+        measured_us = table.get((sender.code, receiver.code)) or table.get((receiver.code, sender.code))
+        if measured_us is None:
             raise UsageError(f"the table of delays has no line for {sender.code} and {receiver.code}")
-        return measured
+        return measured_us
     if network.delay_us is not None:
         return network.delay_us
     return one_way_delay_us(
@@ -202,121 +195,64 @@ def _delay_us(sender: OfficeProfile, receiver: OfficeProfile, network: Network) 
     )
 
 
-@cache
-def _file(profile: str) -> tuple[Network, str]:
-    raw = (shipped("nodes") / "networks" / f"{profile}.yaml").read_bytes()
-    return read_network(raw, f"nodes/networks/{profile}.yaml")
+def without_table(offices: Sequence[OfficeProfile], network: Network) -> Network:
+    """Replace the table of measured delays by one-way links, so that the network needs no separate file."""
+    if not network.delays_us:
+        return network
+    links_by_pair = {(link.first, link.second): link for link in network.links}
+    links_by_pair |= {(link.second, link.first): link for link in network.links if not link.one_way}
+
+    links = []
+    for (sender, receiver), delay_us in delays_between(offices, network).items():
+        if network.topology == "mesh" or (sender, receiver) in links_by_pair:
+            link = links_by_pair.get((sender, receiver), Link(sender, receiver))
+            links.append(replace(link, first=sender, second=receiver, delay_us=delay_us, one_way=True))
+
+    if network.samples:
+        links = [_approximate_samples(link, network) for link in links]
+        network = replace(network, shape="uniform", samples={})
+    return replace(network, profile="geographic", links=tuple(links), delays_us={}, delays_file="")
 
 
-def read_network(raw: bytes, name: str) -> tuple[Network, str]:
-    """The profile that a file describes, and its line `about`. Raises ScenarioError with all mistakes."""
-    problems: list[Problem] = []
-    file = form(read_tree(raw, name), "a network file", _KEYS, problems)
-    read = _network(file) if file else None
-    if problems or read is None:
-        raise ScenarioError(problems)
-    return read
+def _approximate_samples(link: Link, network: Network) -> Link:
+    """Give a link the measured loss, and a uniform jitter with the same interquartile range. Keep its own values."""
+    samples = network.samples_of(link.first, link.second)
+    assert samples is not None, link
+    delays_us = samples.delays_us
+    interquartile_range_us = delays_us[3 * len(delays_us) // 4] - delays_us[len(delays_us) // 4]
+    measured_loss = Fraction(round(network.loss_of(link.first, link.second) * 10_000), 10_000)
 
-
-def _network(file: Form) -> tuple[Network, str] | None:
-    name = file.value("name", free_text)
-    about = file.value("about", free_text)
-    topology: Topology | None = _stated(file, "topology", _word_of(_TOPOLOGIES))
-    delay = _stated(file, "delay", _delay)
-    jitter = _stated(file, "jitter", _jitter)
-    shape: Shape | None = _stated(file, "shape", _word_of(_SHAPES))
-    loss = _stated(file, "loss", share)
-    duplicate = _stated(file, "duplicate", share)
-    bandwidth = _stated(file, "bandwidth", _bandwidth)
-    disk_us = _stated(file, "disk", duration)
-    if name is None or about is None or topology is None or delay is None or jitter is None or shape is None:
-        return None
-    if loss is None or duplicate is None or bandwidth is None or disk_us is None:
-        return None
-    network = Network(
-        profile=name,
-        topology=topology,
-        delay_us=delay.us,
-        jitter=jitter,
-        shape=shape,
-        loss=loss,
-        duplicate=duplicate,
-        bandwidth_bps=bandwidth.bps,
-        disk_us=disk_us,
-    )
-    return network, about
-
-
-def _stated(file: Form, key: str, parse: Parse[Value]) -> Value | None:
-    """A value with its source, which can be the word "illustrative"."""
-    group = file.part(key, ("value", "source"))
-    if group is None:
-        return None
-    group.value("source", free_text)
-    return group.value("value", parse)
-
-
-class _Delay(Struct, frozen=True):
-    us: Micros | None
-
-
-class _Bandwidth(Struct, frozen=True):
-    bps: int | None
-
-
-def _delay(text: str) -> _Delay | InvalidValue:
-    if text in {BY_DISTANCE, BY_TABLE}:
-        return _Delay(None)
-    read = duration(text)
-    return read if isinstance(read, InvalidValue) else _Delay(read)
-
-
-def _bandwidth(text: str) -> _Bandwidth | InvalidValue:
-    if text == NO_LIMIT:
-        return _Bandwidth(None)
-    read = speed(text)
-    return read if isinstance(read, InvalidValue) else _Bandwidth(read)
-
-
-def _jitter(text: str) -> Jitter | InvalidValue:
-    if "%" in text or "/" in text:
-        part = share(text)
-        return part if isinstance(part, InvalidValue) else Jitter(share=part)
-    absolute = duration(text)
-    return absolute if isinstance(absolute, InvalidValue) else Jitter(absolute_us=absolute)
-
-
-def _word_of(words: Mapping[str, Value]) -> Parse[Value]:
-    def parse(text: str) -> Value | InvalidValue:
-        return words[text] if text in words else not_listed(text, tuple(words))
-
-    return parse
+    jitter = link.jitter or Jitter(absolute_us=interquartile_range_us)
+    loss = measured_loss if link.loss is None else link.loss
+    return replace(link, jitter=jitter, loss=loss)
 
 
 def link_key(key: str, meaning: str) -> Key:
-    """A key whose value is the two ends of a link."""
+    """Declare a key whose value is the two offices at the ends of a link."""
     return Key(
         key,
         ListOf(Scalar("office"), least=2),
         meaning,
-        read=lambda row, context: _two_offices(row, key, context.report),
+        read=lambda offices, context: _read_link_ends(offices, key, context.report),
     )
 
 
-def _two_offices(items: ParsedList, what: str, report: ProblemReport) -> tuple[OfficeId, OfficeId] | None:
-    """The two ends of a line, which differ."""
-    ends = [item for item in items.items if isinstance(item, Leaf)]
-    if len(items.items) != 2 or len(ends) != 2:
-        report.add("E206", items.spot, f"'{what}' is two offices", "write '[EM, AU]', and once more for another pair")
+def _read_link_ends(offices: ParsedList, key: str, report: ProblemReport) -> Pair | None:
+    """Read exactly two different offices. Report any other list and return None."""
+    ends = [item for item in offices.items if isinstance(item, Leaf)]
+    if len(offices.items) != 2 or len(ends) != 2:
+        report.add("E206", offices.spot, f"'{key}' is two offices", "write '[EM, AU]', and once more for another pair")
         return None
-    if ends[0].text == ends[1].text:
-        report.add("E409", ends[1].spot, f"a line from {ends[0].text} to itself", "name two different offices")
+
+    first, second = ends
+    if first.text == second.text:
+        report.add("E409", second.spot, f"a line from {first.text} to itself", "name two different offices")
         return None
-    return OfficeId(ends[0].text), OfficeId(ends[1].text)
+    return OfficeId(first.text), OfficeId(second.text)
 
 
 def _read_jitter(leaf: Leaf, _context: Context) -> Jitter:
-    return Jitter(absolute_us=leaf.value) if isinstance(leaf.value, int) else Jitter(cast("Fraction", leaf.value))
+    return _build_jitter(cast("Fraction | Micros", leaf.value))
 
 
 def _write_jitter(jitter: Jitter) -> str:
@@ -420,90 +356,112 @@ NETWORK: Final = Group(
 
 
 Fetch = Callable[[Leaf], bytes | None]
-"""Reads a file that a scenario names, below the scenario's own folder; or reports why it cannot."""
+"""Reads a file that a scenario names, in or below the scenario's folder. On failure, reports why and returns None."""
 
 
 def parse_network_settings(top: ParsedMapping, fetch: Fetch, context: Context) -> Network:
-    """The profile with the file's changes. `fetch` reads the table of measured delays."""
+    """Parse `network`: load its profile and apply the scenario's overrides. `fetch` reads the table of delays."""
+    report = context.report
     block = top.block("network") or ParsedMapping(top.position_of("network"))
     profile = block.get("profile", str) or "geographic"
-    samples: dict[Pair, Samples] = {}
+    defaults = load_network(profile)
+
+    overrides = read_fields(NETWORK.fields, block, context)
+    links = _parse_links(block, context)
+    shape = block.leaf("shape")
+    delays_us, samples = _load_delay_table(block, profile, context.offices, fetch, report)
     network = replace(
-        load_network(profile),
-        **read_fields(NETWORK.fields, block, context),
-        links=_links(block, context),
-        delay_model=shape.plugin if (shape := block.leaf("shape")) else None,
-        delays_us=_measured(block, profile, context.offices, fetch, context.report, samples),
+        defaults,
+        **overrides,
+        links=links,
+        delay_model=shape.plugin if shape else None,
+        delays_us=delays_us,
         samples=samples,
     )
+
     if network.shape == _MEASURED and (profile != _MEASURED or network.topology != "mesh"):
-        said = "the shape 'measured' needs a table with every pair"
-        context.report.add("E209", block.position_of("shape"), said, "write 'profile: measured' and 'topology: mesh'")
+        message = "the shape 'measured' needs a table with every pair"
+        report.add("E209", block.position_of("shape"), message, "write 'profile: measured' and 'topology: mesh'")
     if network.topology == "links" and "links" not in block.key_positions:
-        context.report.add(
-            "E209", block.position_of("topology"), "this network has no line at all", "write 'links: [...]'"
-        )
+        report.add("E209", block.position_of("topology"), "this network has no line at all", "write 'links: [...]'")
     return network
 
 
-def _links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
-    links: dict[Pair, Link] = {}
-    for item in block.blocks("links"):
-        if link := build(_LINK, item, context):
-            pairs = [(link.first, link.second), (link.second, link.first)][: 1 if link.one_way else 2]
-            if twice := next((pair for pair in pairs if pair in links), None):
-                said = f"the line from {twice[0]} to {twice[1]} stands twice"
-                context.report.add("E408", item.position_of("between"), said, "take one of the two away")
-            links |= dict.fromkeys(pairs, link)
-    return tuple(dict.fromkeys(links.values()))
+def _parse_links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
+    """Parse the valid links, and report each that repeats a direction of an earlier one."""
+    links_by_pair: dict[Pair, Link] = {}
+    for link_block in block.blocks("links"):
+        link = build(_LINK, link_block, context)
+        if link is None:
+            continue
+        directions = [(link.first, link.second)]
+        if not link.one_way:
+            directions.append((link.second, link.first))
+
+        repeated_directions = [pair for pair in directions if pair in links_by_pair]
+        if repeated_directions:
+            sender, receiver = repeated_directions[0]
+            message = f"the line from {sender} to {receiver} stands twice"
+            context.report.add("E408", link_block.position_of("between"), message, "take one of the two away")
+        links_by_pair |= dict.fromkeys(directions, link)
+    return tuple(dict.fromkeys(links_by_pair.values()))
 
 
-def _measured(
-    block: ParsedMapping,
-    profile: str,
-    offices: tuple[OfficeId, ...],
-    fetch: Fetch,
-    report: ProblemReport,
-    samples: dict[Pair, Samples],
-) -> Mapping[Pair, Micros]:
-    """The delays of the table. For the shape `measured`, it also fills `samples`."""
-    leaf = block.leaf("delays")
-    if profile != _MEASURED:
-        if leaf is not None:
-            said = f"'delays' have no meaning under '{profile}'"
-            report.add("E209", block.key_positions["delays"], said, "write 'profile: measured'")
-        return {}
-    if leaf is None:
-        if "delays" not in block.key_positions:
-            said = "'measured' needs the key 'delays': a CSV file beside this one"
-            report.add("E203", block.position_of("profile"), said, "write 'delays: delays.csv'")
-        return {}
-    raw = fetch(leaf)
+def _load_delay_table(
+    block: ParsedMapping, profile: str, offices: tuple[OfficeId, ...], fetch: Fetch, report: ProblemReport
+) -> tuple[Mapping[Pair, Micros], Mapping[Pair, Samples]]:
+    """Load the delay of each pair and, for the shape `measured`, its samples. Both are empty without a valid table."""
+    path = _find_delay_table_path(block, profile, report)
+    if path is None:
+        return {}, {}
+    raw = fetch(path)
     if raw is None:
-        return {}
+        return {}, {}
+
+    samples: dict[Pair, Samples] = {}
+    delays_us: Mapping[Pair, Micros]
     try:
-        is_sampled = block.get("shape", str) == _MEASURED
-        samples |= read_samples(raw, leaf.text) if is_sampled else {}
-        delays = {pair: one.median_us for pair, one in samples.items()} if is_sampled else read_delays(raw, leaf.text)
+        if block.get("shape", str) == _MEASURED:
+            samples = dict(read_samples(raw, path.text))
+            delays_us = {pair: pair_samples.median_us for pair, pair_samples in samples.items()}
+        else:
+            delays_us = read_delays(raw, path.text)
     except ScenarioError as error:
         report.problems.extend(error.problems)
-        return {}
-    for at, first in enumerate(offices):
-        for second in offices[at + 1 :]:
-            if (first, second) not in delays and (second, first) not in delays:
-                report.add("E409", leaf.spot, f"'{leaf.text}' has no line for {first} and {second}", "add the line")
-                return delays
-    return delays
+        return {}, {}
+
+    for first, second in combinations(offices, 2):
+        if (first, second) not in delays_us and (second, first) not in delays_us:
+            report.add("E409", path.spot, f"'{path.text}' has no line for {first} and {second}", "add the line")
+            break
+    return delays_us, samples
+
+
+def _find_delay_table_path(block: ParsedMapping, profile: str, report: ProblemReport) -> Leaf | None:
+    """Find the path under `delays`. The profile `measured` requires that key, and no other profile allows it."""
+    path = block.leaf("delays")
+    if profile != _MEASURED:
+        if path is not None:
+            message = f"'delays' have no meaning under '{profile}'"
+            report.add("E209", block.key_positions["delays"], message, "write 'profile: measured'")
+        return None
+
+    if path is None and "delays" not in block.key_positions:
+        message = "'measured' needs the key 'delays': a CSV file beside this one"
+        report.add("E203", block.position_of("profile"), message, "write 'delays: delays.csv'")
+    return path
 
 
 def network_lines(network: Network, origin_of: Callable[[str], str]) -> Iterator[Line]:
-    """The network with all its defaults. `origin_of` gives the remark for a path."""
+    """Write `network` as lines of a scenario file, with its defaults. `origin_of` gives the source of a value."""
     texts = write_fields(NETWORK.fields, network)
     yield Line("network:")
     yield Line(f"  profile: {texts.pop('profile')}", "network.profile")
     for key, text in texts.items():
         origin = origin_of(f"network.{key}")
-        yield Line(f"  {key}: {text}", remark=f"profile {network.profile}" if origin.startswith("default") else origin)
+        remark = f"profile {network.profile}" if origin.startswith("default") else origin
+        yield Line(f"  {key}: {text}", remark=remark)
+
     if network.links:
         yield Line("  links:", "network.links")
     for link in network.links:

@@ -1,7 +1,9 @@
-"""The key `ask`: the questions that a run answers first. A question is an expectation without its value.
+"""The key `ask`: the questions that the report of a run answers first, such as `{owner: RIGHT}`.
 
-Not here: whether a story has their subject (`checking.questions`), the questions of a file without `ask`
-(`completing.questions`), and the answers (`ipchain.answers`).
+A question is like an expectation without the expected value. It has a kind, and the keys of that kind are its *slots*.
+
+`checking.questions` checks that a question's subject exists, `completing.questions` chooses the questions for a file
+without `ask`, and `ipchain.answers` answers them.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -25,7 +27,7 @@ QuestionKind = Literal[
 
 @replaceable
 class Question(Struct, frozen=True):
-    """One question. It has the slots of its kind, and the others are empty."""
+    """One question. Only the slots of its kind are filled; the others are empty."""
 
     kind: QuestionKind
     right: str = ""
@@ -40,9 +42,9 @@ class Question(Struct, frozen=True):
     name: str = ""
     stat: str = ""
     but_for: tuple[str, ...] = ()
-    """The changes with which the story is played again, as the file writes them."""
+    """The changes for counterfactual runs of the scenario, as the file writes them."""
     like: Expectation | None = None
-    """The limit under `answers` that gave a metric. The question keeps its verb, its window and its ledger."""
+    """The `limit` under `answers` that a metric question comes from. It supplies the verb, time window and ledger."""
 
 
 _RIGHT: Final = Key("right", Scalar("right"), "the right that is looked at", required=True)
@@ -110,17 +112,18 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
         (Key("of", Scalar("step"), "the step that made the entry", required=True),),
     ),
 }
+"""The meaning and the slots of each kind of question."""
 
 SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
     kind: tuple(slot.key for slot in slots) for kind, (_, slots) in _KINDS.items()
 }
-"""The kinds with the keys of each. A single value fills the first."""
+"""The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
 
 
-def _word(kind: str, meaning: str, slots: tuple[Key, ...]) -> Key:
-    first = cast("Scalar | OneOf", slots[0].shape)
+def _declare_kind(kind: str, meaning: str, slots: tuple[Key, ...]) -> Key:
+    first_shape = cast("Scalar | OneOf", slots[0].shape)
     exclusive = (("step", "deal"),) if kind == "outcome" else ()
-    return Key(kind, ByForm(single=first, group=Group(kind, slots, exclusive)), meaning)
+    return Key(kind, ByForm(single=first_shape, group=Group(kind, slots, exclusive)), meaning)
 
 
 QUESTION: Final = Choice(
@@ -135,7 +138,7 @@ QUESTION: Final = Choice(
             default="none",
         ),
     ),
-    words=tuple(_word(kind, *row) for kind, row in _KINDS.items()),
+    words=tuple(_declare_kind(kind, meaning, slots) for kind, (meaning, slots) in _KINDS.items()),
     instead_of_text="name a kind and its subject, such as '{owner: RIGHT}'; your own words belong in 'title'",
 )
 
@@ -148,22 +151,24 @@ ASK: Final = Key(
 
 
 def written_questions(top: ParsedMapping) -> list[ParsedMapping]:
-    """The groups under `ask`, in file order."""
-    one = top.block(ASK.key)
-    return top.blocks(ASK.key) if one is None else [one]
+    """List the mappings under `ask`, which has either one question or a list of them."""
+    single_question = top.block(ASK.key)
+    return top.blocks(ASK.key) if single_question is None else [single_question]
 
 
 def written_slots(block: ParsedMapping) -> dict[str, Leaf]:
-    """The values of a valid question by slot, with their places."""
+    """Return the written values of a valid question by slot, with their positions in the file."""
     slots = SLOTS[cast("QuestionKind", block.word)]
-    if single := block.leaf(block.word):
-        return {slots[0]: single}
+    if single_value := block.leaf(block.word):
+        return {slots[0]: single_value}
+
     details = block.block(block.word) or block
-    return {slot: leaf for slot in slots if (leaf := details.leaf(slot))}
+    leaves_by_slot = {slot: details.leaf(slot) for slot in slots}
+    return {slot: leaf for slot, leaf in leaves_by_slot.items() if leaf is not None}
 
 
 def parse_question(block: ParsedMapping) -> Question:
-    """A valid question, without its changes."""
+    """Parse a valid question, without its `but_for`."""
     slots: dict[str, Any] = {slot: leaf.value for slot, leaf in written_slots(block).items()}
     if slots.get("stat") == "p50":
         slots["stat"] = "median"
@@ -171,18 +176,23 @@ def parse_question(block: ParsedMapping) -> Question:
 
 
 def slots_of(question: Question) -> dict[str, str]:
-    """The slots that it fills, as `ask` writes them."""
-    return {slot: str(value) for slot in SLOTS[question.kind] if (value := getattr(question, slot))}
+    """Format the filled slots of a question as `ask` writes them."""
+    values = {slot: getattr(question, slot) for slot in SLOTS[question.kind]}
+    return {slot: str(value) for slot, value in values.items() if value}
 
 
 def question_data(question: Question) -> dict[str, Data]:
-    """The question as plain data, which `loader.question_of` reads."""
+    """Convert a question to plain data, which `loader.question_of` reads back."""
     slots: dict[str, Data] = {**slots_of(question)}
-    return {question.kind: slots, **({"but_for": [*question.but_for]} if question.but_for else {})}
+    data: dict[str, Data] = {question.kind: slots}
+    if question.but_for:
+        data["but_for"] = [*question.but_for]
+    return data
 
 
 def ask_lines(questions: Sequence[Question]) -> Iterator[Line]:
-    """The key as lines of a scenario file; nothing without a question."""
+    """Write `ask` as lines of a scenario file. Write nothing if there is no question."""
     if questions:
         yield Line(f"{ASK.key}:", ASK.key)
-        yield from (Line(f"  - {one_line(question_data(one))}") for one in questions)
+    for question in questions:
+        yield Line(f"  - {one_line(question_data(question))}")

@@ -1,6 +1,7 @@
-"""The keys of the settings that change at a named block: schema version, endorsements and the emergency clause.
+"""The keys for a ledger's settings: its schema version, the endorsements that acts need, and the emergency clause.
 
-Not here: what they mean (`ipchain.governance.settings`).
+A motion can change the schema and the endorsements from a given block on. Under the emergency clause, offices that have
+lost their quorum can refound the ledger with new members. The rules are in `ipchain.governance.settings`.
 """
 
 from collections.abc import Iterator
@@ -29,21 +30,24 @@ from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces
 from ipchain.suggestions import format_short_list
 
 LARGEST: Final = 999_999_999
-"""Of a schema version and of a block that a motion names."""
+"""The highest block number that a motion may name."""
 
 
 def _read_endorse(block: ParsedMapping, context: Context) -> Endorse:
+    """Read how many offices must sign each act, sorted by act. Report and skip the counts that are impossible."""
     if not block.key_positions:
         context.report.add("E206", block.spot, "'endorse' names no act", "write 'endorse: {assign: 2}'")
-    counts, most = {}, len(context.offices)
+
+    counts = {}
+    office_count = len(context.offices)  # 0 if the offices are invalid
     for act, leaf in block.fields.items():
         if not isinstance(leaf, Leaf) or not isinstance(leaf.value, int):
             continue
         if leaf.value < 1:
             context.report.add("E302", leaf.spot, "the office that enters an act always signs it", "write 1 or more")
-        elif most and leaf.value > most:
-            said = f"'{act}' would need {leaf.value} offices, and only {most} can sign"
-            context.report.add("E614", leaf.spot, said, f"write {most} or less")
+        elif office_count and leaf.value > office_count:
+            message = f"'{act}' would need {leaf.value} offices, and only {office_count} can sign"
+            context.report.add("E614", leaf.spot, message, f"write {office_count} or less")
         else:
             counts[act] = leaf.value
     return tuple(sorted(counts.items()))
@@ -58,7 +62,7 @@ ENDORSE: Final = Key(
     since=EDITION_2027,
 )
 
-_CLAUSE: Final = Group(
+_EMERGENCY_CLAUSE: Final = Group(
     "emergency",
     (
         Key("signers", ListOf(Scalar("office"), unique=True), "the members that may sign a 'refound'", required=True),
@@ -81,23 +85,26 @@ _CLAUSE: Final = Group(
 
 
 def _read_emergency(block: ParsedMapping, context: Context) -> Emergency | None:
-    fields = read_fields(_CLAUSE.fields, block, context)
+    fields = read_fields(_EMERGENCY_CLAUSE.fields, block, context)
     if not {"signers", "after_us"} <= fields.keys():
         return None
+
     for leaf in leaves(block.fields["signers"]):
         if context.offices and leaf.text not in context.offices:
-            said = f"{leaf.text} is no member, and cannot sign in an emergency"
-            context.report.add("E614", leaf.spot, said, f"name members: {format_short_list(context.offices)}")
-    signers = fields["signers"]
-    if fields.setdefault("needed", len(signers)) > len(signers):
-        said = f"{fields['needed']} must sign, and the clause names only {len(signers)}"
-        context.report.add("E614", block.fields["needed"].spot, said, f"name more signers, or write {len(signers)}")
+            message = f"{leaf.text} is no member, and cannot sign in an emergency"
+            context.report.add("E614", leaf.spot, message, f"name members: {format_short_list(context.offices)}")
+
+    signer_count = len(fields["signers"])
+    needed_count = fields.setdefault("needed", signer_count)
+    if needed_count > signer_count:
+        message = f"{needed_count} must sign, and the clause names only {signer_count}"
+        context.report.add("E614", block.fields["needed"].spot, message, f"name more signers, or write {signer_count}")
     return Emergency(**fields)
 
 
 EMERGENCY: Final = Key(
     "emergency",
-    _CLAUSE,
+    _EMERGENCY_CLAUSE,
     "who may name new members when no quorum is left (simulation only)",
     default="nobody",
     read=_read_emergency,
@@ -115,50 +122,54 @@ FROM_BLOCK: Final = Key(
 
 
 def parse_settings(governance: ParsedMapping, context: Context) -> LedgerSettings:
-    """The settings of the first block. The offices of `context` are the members."""
+    """Parse the settings that apply from the first block. `context.offices` must be the members."""
     return LedgerSettings(**read_fields((ENDORSE, EMERGENCY), governance, context))
 
 
 def proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange | None:
-    """The change of an `upgrade` with `endorse` or `from_block`; None after an error."""
-    from_block, version = read_value(FROM_BLOCK, motion, context) or 0, motion.leaf("version")
+    """Read the change that an `upgrade` motion with `endorse` or `from_block` proposes. Return None after an error."""
+    from_block = read_value(FROM_BLOCK, motion, context) or 0
     if from_block > LARGEST:
         context.report.add("E302", motion.fields["from_block"].spot, "no run has so many blocks", "write a smaller one")
+
     if "endorse" in motion.key_positions:
         endorse = read_value(ENDORSE, motion, context)
         return SettingsChange(0, endorse, from_block) if endorse else None
-    change = settings_in(version.text) if version else None
-    if version and change is None:
-        said = "only a schema and 'endorse' begin at a named block"
-        context.report.add(
-            "E209", motion.key_positions["from_block"], said, "write 'version: schema 2', or take it away"
-        )
-    return change and replace(change, from_block=from_block)
+
+    version = motion.leaf("version")
+    if version is None:
+        return None
+    change = settings_in(version.text)
+    if change is None:
+        message = "only a schema and 'endorse' begin at a named block"
+        note = "write 'version: schema 2', or take it away"
+        context.report.add("E209", motion.key_positions["from_block"], message, note)
+        return None
+    return replace(change, from_block=from_block)
 
 
 def read_schema(leaf: Leaf, context: Context) -> int | None:
-    """The number in `schema 2`."""
+    """Read the number from a version such as `schema 2`. Report any other text and return None."""
     change = settings_in(leaf.text)
     if change is None or change != SettingsChange(change.schema):
-        context.report.add(
-            "E302", leaf.spot, "a version here is the word 'schema' and a whole number", "write 'schema 2'"
-        )
+        message = "a version here is the word 'schema' and a whole number"
+        context.report.add("E302", leaf.spot, message, "write 'schema 2'")
         return None
     return change.schema
 
 
 def settings_lines(settings: LedgerSettings) -> Iterator[Line]:
-    """The lines under `governance`."""
+    """Write the settings as lines under `governance` in a scenario file."""
     if settings.endorse:
         counts = {act: str(count) for act, count in settings.endorse}
         yield Line(f"  endorse: {in_braces(counts)}", "governance.endorse")
     if clause := settings.emergency:
-        keys = {
+        texts = {
             "signers": format_inline_list(clause.signers),
             "after": format_duration(clause.after_us),
             "needed": str(clause.needed),
         }
-        yield Line(f"  emergency: {in_braces(keys)}", "governance.emergency")
+        yield Line(f"  emergency: {in_braces(texts)}", "governance.emergency")
 
 
 def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool, has_non_validators: bool) -> None:
@@ -169,22 +180,26 @@ def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool,
         details = step.block("refound")
         if details is None:
             continue
-        spot, office = step.key_positions["refound"], details.leaf("at_office")
+
+        position = step.key_positions["refound"]
         if "ledgers" in top.key_positions:
-            said = "a ledger that is linked to others cannot be refounded"
-            report.add("E614", spot, said, "play the emergency in a scenario without 'ledgers'")
+            message = "a ledger that is linked to others cannot be refounded"
+            report.add("E614", position, message, "play the emergency in a scenario without 'ledgers'")
         elif is_lone:
-            report.add("E614", spot, "a lone server has no members that could go on", "choose a consensus model")
+            report.add("E614", position, "a lone server has no members that could go on", "choose a consensus model")
         elif has_non_validators:
-            said = "a ledger with members that do not order cannot be refounded"
-            report.add("E614", spot, said, "take 'members' away under 'governance'")
+            message = "a ledger with members that do not order cannot be refounded"
+            report.add("E614", position, message, "take 'members' away under 'governance'")
         elif governance is None or "emergency" not in governance.key_positions:
             note = "write 'governance: {emergency: {signers: [...], after: 5 min}}'"
-            report.add("E614", spot, "no emergency clause was agreed beforehand", note)
-        elif any(other.word == "new-store" for other in steps):
-            said = "'refound' and 'new-store' cannot be played in one run"
-            report.add("E614", spot, said, "take 'new-store' away: a refounding gives each member a new store")
+            report.add("E614", position, "no emergency clause was agreed beforehand", note)
+        elif any(other_step.word == "new-store" for other_step in steps):
+            message = "'refound' and 'new-store' cannot be played in one run"
+            report.add("E614", position, message, "take 'new-store' away: a refounding gives each member a new store")
+
+        office = details.leaf("at_office")
         members = details.values("members", str)
         if office is not None and members and office.text not in members:
-            said = f"{office.text} refounds the ledger, and is none of the new members"
-            report.add("E614", office.spot, said, f"add {office.text} to 'members', or write 'at_office: {members[0]}'")
+            message = f"{office.text} refounds the ledger, and is none of the new members"
+            note = f"add {office.text} to 'members', or write 'at_office: {members[0]}'"
+            report.add("E614", office.spot, message, note)

@@ -1,4 +1,7 @@
-"""The top-level keys of a scenario file."""
+"""The top-level keys of a scenario file. `TOP` is the root of the format's declaration.
+
+The larger sections, such as `network` and `steps`, are declared in the other modules of this package.
+"""
 
 from typing import Final
 
@@ -77,7 +80,7 @@ PARTY: Final = Group(
 )
 
 PARTIES: Final = ByForm(items=ListOf(Scalar("text"), least=0), group=MappingOf(Scalar("name"), PARTY))
-"""`reading.party_lists` turns a list into the group before the file is read."""
+"""The shape of `parties`. `reading.party_lists` converts the list form to the mapping before the file is read."""
 
 BUDGET: Final = Group(
     "budget",
@@ -100,8 +103,13 @@ BUDGET: Final = Group(
 
 
 def _read_authors(authors: ParsedList, _context: Context) -> tuple[str, ...]:
-    names = (item.leaf("name") if isinstance(item, ParsedMapping) else item for item in authors.items)
-    return tuple(str(name.value) for name in names if isinstance(name, Leaf))
+    """Read the names of the authors, each of whom is written as a name or as a mapping with `name`."""
+    names = []
+    for author in authors.items:
+        name = author.leaf("name") if isinstance(author, ParsedMapping) else author
+        if isinstance(name, Leaf):
+            names.append(str(name.value))
+    return tuple(names)
 
 
 HEADER: Final = with_defaults(
@@ -238,4 +246,4 @@ TOP: Final = Group(
         Key("budget", BUDGET, "limits on time and events"),
     ),
 )
-"""Everything a scenario file can say."""
+"""Every top-level key of a scenario file."""

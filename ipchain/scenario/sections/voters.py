@@ -1,6 +1,6 @@
-"""The keys `motions` and `voters`: a load of motions, and how the offices vote on them.
+"""The keys `motions` and `voters`: a background load of motions, and the model of how each office votes on them.
 
-Not here: drawing them (`ipchain.scenario_driver.voters`), and motions with written ballots (`steps.members`).
+`ipchain.scenario_driver.voters` draws the motions and ballots. Motions with written ballots are in `steps.members`.
 """
 
 from collections.abc import Iterator
@@ -33,17 +33,17 @@ from ipchain.scenario.sections.steps.loads import LOAD_WORDS
 from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
 
 DECISION: Final[DecisionKind] = "upgrade"
-"""What each motion of the load asks for. Its version is no law and no setting, so adopting it changes nothing."""
+"""The kind of every motion of the load. Its version names no law or setting, so adopting it changes nothing."""
 PREFIX: Final = "motions/"
-"""How the name of each begins. No step can have such a name."""
+"""The prefix of the names of these motions. No step can have such a name."""
 DRAWN: Final = "drawn"
 _CLOSING_US: Final[Micros] = 15 * SECOND
-"""Left after the last vote, for the entry that closes it."""
+"""The time reserved after the last vote, for the entry that closes it."""
 
 
 @dataclass(frozen=True, slots=True)
 class MotionLoad:
-    """`rate` motions a second, each proposed by the next of `at_offices`."""
+    """A load of `rate` motions per second, which the offices of `at_offices` propose in turn."""
 
     rate: Fraction
     at_offices: tuple[OfficeId, ...]
@@ -53,13 +53,13 @@ class MotionLoad:
 
     @property
     def count(self) -> Fraction:
-        """How many there are on average."""
+        """The expected number of motions."""
         return self.rate * (self.until_us - self.from_us) / SECOND
 
 
 @dataclass(frozen=True, slots=True)
 class Voter:
-    """How one office votes. Shares are chances for each motion, and `delay_us` is a mean."""
+    """The voting behaviour of one office. The fractions are probabilities per motion, and `delay_us` is a mean."""
 
     turnout: Fraction = Fraction(1)
     delay_us: Micros = 0
@@ -70,7 +70,10 @@ class Voter:
 
 @dataclass(frozen=True, slots=True)
 class Bloc:
-    """Offices with one line on each motion: yes by the chance `support`. Each follows it by the chance `cohesion`."""
+    """A group of offices that takes a common position on each motion.
+
+    `support` is the probability that the position is yes, and `cohesion` the probability that a member follows it.
+    """
 
     offices: tuple[OfficeId, ...]
     support: Fraction
@@ -78,7 +81,7 @@ class Bloc:
 
 
 class Voting(Struct, frozen=True):
-    """A load of motions, with the voter of every office and the blocs by name."""
+    """A load of motions, with the voting behaviour of every office and the blocs by name."""
 
     motions: MotionLoad
     voters: dict[OfficeId, Voter]
@@ -86,7 +89,7 @@ class Voting(Struct, frozen=True):
 
     @property
     def requests(self) -> int:
-        """How many motions and ballots there are at most, on average."""
+        """The expected number of motions and ballots, if every office votes."""
         return int(self.motions.count) * (1 + len(self.voters))
 
 
@@ -107,30 +110,30 @@ MOTIONS: Final = Group(
 TURNOUT: Final = Key("turnout", Scalar("share"), "the chance that an office votes on a motion", default="100 %")
 DELAY: Final = Key("delay", Scalar("duration"), "how long it takes for that, on average; exponential", default="0 s")
 SUPPORT: Final = Key("support", Scalar("share"), "the chance that it is in favour", default="100 %")
-_VOTER: Final = (
+_VOTER_KEYS: Final = (
     TURNOUT,
     DELAY,
     SUPPORT,
     Key("abstain", Scalar("share"), "the chance that its ballot is an abstention", default="0 %"),
     Key("model", VOTER_WORDS, "what makes its ballot", default=DRAWN),
 )
-_INHERITED: Final = tuple(replace(key, default="as above") for key in _VOTER)
+_INHERITED_KEYS: Final = tuple(replace(key, default="as above") for key in _VOTER_KEYS)
 _COHESION: Final = Key("cohesion", Scalar("share"), "the chance that a member follows the bloc's line", default="100 %")
-_MEMBERS: Final = Key("offices", ListOf(Scalar("office"), unique=True), "its members", required=True)
+_BLOC_MEMBERS: Final = Key("offices", ListOf(Scalar("office"), unique=True), "its members", required=True)
 
 VOTERS: Final = Group(
     "voters",
     (
-        *_VOTER,
+        *_VOTER_KEYS,
         Key(
             "blocs",
-            MappingOf(Scalar("name"), Group("bloc", (_MEMBERS, _COHESION, *_INHERITED))),
+            MappingOf(Scalar("name"), Group("bloc", (_BLOC_MEMBERS, _COHESION, *_INHERITED_KEYS))),
             "offices that take one line on each motion, and their settings",
             default="none",
         ),
         Key(
             "offices",
-            MappingOf(Scalar("office"), Group("voter", _INHERITED)),
+            MappingOf(Scalar("office"), Group("voter", _INHERITED_KEYS)),
             "other settings for single offices",
             default="none",
         ),
@@ -139,58 +142,73 @@ VOTERS: Final = Group(
 
 
 def parse_voting(top: ParsedMapping, duration_us: Micros, context: Context) -> Voting | None:
-    """None without the key `motions`, or after an error."""
-    block, report, constitution = top.block("motions"), context.report, context.constitution
+    """Parse `motions` and `voters`. Return None if there is no key `motions`, or if it cannot be used."""
+    report = context.report
     if "voters" in top.key_positions and "motions" not in top.key_positions:
-        said = "'voters' vote on a load of motions, and there is none"
-        report.add("E203", top.key_positions["voters"], said, "write 'motions: {rate: 6 / min}'")
+        message = "'voters' vote on a load of motions, and there is none"
+        report.add("E203", top.key_positions["voters"], message, "write 'motions: {rate: 6 / min}'")
+
+    block = top.block("motions")
+    constitution = context.constitution
     if block is None or constitution is None:
         return None
     if "ledgers" in top.key_positions:
-        said = "'motions' works with one ledger only"
-        report.add("E209", top.key_positions["motions"], said, "write steps with 'propose' and 'vote'")
+        message = "'motions' works with one ledger only"
+        report.add("E209", top.key_positions["motions"], message, "write steps with 'propose' and 'vote'")
         return None
-    open_us = constitution.rule_for(DECISION).period_us
-    given = {"at_offices": constitution.members, "from_us": 0, "until_us": duration_us - open_us - _CLOSING_US}
-    motions: MotionLoad | None = build(MOTIONS, block, context, **given)
+
+    voting_period_us = constitution.rule_for(DECISION).period_us
+    reserved_us = voting_period_us + _CLOSING_US
+    defaults = {"at_offices": constitution.members, "from_us": 0, "until_us": duration_us - reserved_us}
+    motions: MotionLoad | None = build(MOTIONS, block, context, **defaults)
     if motions is None:
         return None
     if min(motions.until_us, duration_us) <= motions.from_us:
-        said = f"no time is left for motions: each vote is open for {format_duration(open_us)}"
-        said = "the motions end before they begin" if "until" in block.key_positions else said
-        report.add(
-            "E302",
-            block.spot,
-            said,
-            f"write a later 'until', or a 'duration' above {format_duration(motions.from_us + open_us + _CLOSING_US)}",
-        )
-    return Voting(motions, *_voters(top.block("voters") or ParsedMapping(top.spot), context))
+        if "until" in block.key_positions:
+            message = "the motions end before they begin"
+        else:
+            message = f"no time is left for motions: each vote is open for {format_duration(voting_period_us)}"
+        note = f"write a later 'until', or a 'duration' above {format_duration(motions.from_us + reserved_us)}"
+        report.add("E302", block.spot, message, note)
+
+    voters, blocs = _parse_voters(top.block("voters") or ParsedMapping(top.spot), context)
+    return Voting(motions, voters, blocs)
 
 
-def _voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId, Voter], dict[str, Bloc]]:
-    """The settings of an office are its own, else those of its bloc, else those of all."""
-    usual = Voter(**read_fields(_VOTER, block, context))
-    voters, blocs, bloc_of = dict.fromkeys(context.offices, usual), {}, dict[str, str]()
-    for name, written in _groups(block, "blocs"):
-        voter = replace(usual, **read_fields(_VOTER, written, context))
-        fields: Fields = {"offices": (), **read_fields((_MEMBERS, _COHESION), written, context)}
-        blocs[name] = Bloc(support=voter.support, **fields)
-        for leaf in leaves(written.fields["offices"]) if "offices" in written.fields else ():
-            if (first := bloc_of.setdefault(leaf.text, name)) != name:
-                context.report.add("E408", leaf.spot, f"{leaf.text} is in the bloc '{first}' already", "take one away")
-            voters[OfficeId(leaf.text)] = voter
-    for code, written in _groups(block, "offices"):
-        voters[OfficeId(code)] = replace(voters.get(OfficeId(code), usual), **read_fields(_VOTER, written, context))
+def _parse_voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId, Voter], dict[str, Bloc]]:
+    """Parse the voters and blocs. An office's own settings override its bloc's, which override the general ones."""
+    default_voter = Voter(**read_fields(_VOTER_KEYS, block, context))
+    voters = dict.fromkeys(context.offices, default_voter)
+
+    blocs = {}
+    bloc_by_office: dict[str, str] = {}
+    for name, bloc_block in _list_named_blocks(block, "blocs"):
+        bloc_voter = replace(default_voter, **read_fields(_VOTER_KEYS, bloc_block, context))
+        fields: Fields = {"offices": (), **read_fields((_BLOC_MEMBERS, _COHESION), bloc_block, context)}
+        blocs[name] = Bloc(support=bloc_voter.support, **fields)
+        if "offices" not in bloc_block.fields:
+            continue
+        for leaf in leaves(bloc_block.fields["offices"]):
+            first_bloc = bloc_by_office.setdefault(leaf.text, name)
+            if first_bloc != name:
+                message = f"{leaf.text} is in the bloc '{first_bloc}' already"
+                context.report.add("E408", leaf.spot, message, "take one away")
+            voters[OfficeId(leaf.text)] = bloc_voter
+
+    for code, office_block in _list_named_blocks(block, "offices"):
+        inherited_voter = voters.get(OfficeId(code), default_voter)
+        voters[OfficeId(code)] = replace(inherited_voter, **read_fields(_VOTER_KEYS, office_block, context))
     return voters, blocs
 
 
-def _groups(block: ParsedMapping, key: str) -> list[tuple[str, ParsedMapping]]:
-    groups = block.block(key) or ParsedMapping(block.spot)
-    return [(name, one) for name, one in groups.fields.items() if isinstance(one, ParsedMapping)]
+def _list_named_blocks(block: ParsedMapping, key: str) -> list[tuple[str, ParsedMapping]]:
+    """List the mappings under a key, each with its name."""
+    parent = block.block(key) or ParsedMapping(block.spot)
+    return [(name, value) for name, value in parent.fields.items() if isinstance(value, ParsedMapping)]
 
 
 def voting_lines(voting: Voting | None) -> Iterator[Line]:
-    """Both keys as lines of a scenario file, with the settings of each office."""
+    """Write `motions` and `voters` as lines of a scenario file, with all settings of every office."""
     if voting is None:
         return
     yield Line(f"motions: {in_braces(write_fields(MOTIONS.fields, voting.motions))}", "motions")
@@ -200,6 +218,8 @@ def voting_lines(voting: Voting | None) -> Iterator[Line]:
     for name, bloc in voting.blocs.items():
         texts = {"offices": format_inline_list(bloc.offices), **write_fields((_COHESION, SUPPORT), bloc)}
         yield Line(f"    {quoted(name)}: {in_braces(texts)}")
+
     yield Line("  offices:")
+    always_written_keys = [replace(key, always=True) for key in _VOTER_KEYS]
     for office, voter in voting.voters.items():
-        yield Line(f"    {office}: {in_braces(write_fields((replace(key, always=True) for key in _VOTER), voter))}")
+        yield Line(f"    {office}: {in_braces(write_fields(always_written_keys, voter))}")

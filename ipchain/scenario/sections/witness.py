@@ -1,6 +1,7 @@
-"""The key `witness`: somebody outside the consortium who keeps the fingerprint of the newest block.
+"""The key `witness`: an observer outside the consortium who regularly records the hash of the newest block.
 
-Not here: its looks (`ipchain.metrics.witness`), and the witness file of an office's store (`ipchain.node.storage`).
+`ipchain.metrics.witness` computes what it observes. The witness file of an office's store (`ipchain.node.storage`) is
+a different thing.
 """
 
 from collections.abc import Iterator
@@ -30,7 +31,10 @@ TIME_TO_WITNESSED: Final = "time_to_witnessed"
 
 @replaceable
 class Witness(Struct, frozen=True):
-    """It looks at each multiple of `every_us`, at every ledger on which an office of `reads` sits."""
+    """An observer who, at each multiple of `every_us`, reads every ledger that has an office of `reads`.
+
+    `settles_after_us` is the time until a recorded hash becomes public.
+    """
 
     reads: tuple[OfficeId, ...]
     every_us: Micros
@@ -55,25 +59,31 @@ WITNESS: Final = Group(
 
 
 def parse_witness(top: ParsedMapping, context: Context) -> Witness | None:
-    """None where the scenario has no such key, or an invalid one."""
+    """Parse `witness`. Return None if the key is absent or invalid."""
     block = top.block("witness")
     return None if block is None else build(WITNESS, block, context, reads=context.offices)
 
 
 def check_has_witness(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report the expectations on a witness in a file that has none (E209). With a switch off, expectations rest."""
-    for block in () if top.key_positions.keys() & {"witness", "switched_off"} else top.blocks("expect"):
-        leaf = block.leaf(block.word) or (block.block("limit") or block).leaf("metric")
+    """Report each expectation that needs a witness in a scenario that has none (E209).
+
+    Nothing is reported if the scenario has `switched_off`, because that suspends its expectations.
+    """
+    if "witness" in top.key_positions or "switched_off" in top.key_positions:
+        return
+    for expectation in top.blocks("expect"):
+        metric_block = expectation.block("limit") or expectation
+        leaf = expectation.leaf(expectation.word) or metric_block.leaf("metric")
         if leaf and leaf.text in {WITNESS_AGREES, TIME_TO_WITNESSED}:
             report.add("E209", leaf.spot, *without_witness(leaf.text))
 
 
 def without_witness(word: str) -> tuple[str, str]:
-    """The message and the remedy for a word that needs a witness."""
+    """Return the error message and the remedy for a guarantee or metric that needs a witness."""
     return f"'{word}' needs a witness, and this scenario has none", "add 'witness: {every: 6 h}'"
 
 
 def witness_lines(witness: Witness | None) -> Iterator[Line]:
-    """The key as a line of a scenario file; nothing without a witness."""
+    """Write `witness` as a line of a scenario file. Write nothing if there is no witness."""
     if witness is not None:
         yield Line(f"witness: {in_braces(write_fields(WITNESS.fields, witness))}", "witness")
