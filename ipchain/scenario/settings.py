@@ -1,6 +1,7 @@
-"""The settings that a file writes, and its tree without some of them.
+"""Find the settings that a scenario file writes, and remove some of them from its YAML tree.
 
-A setting is a key that says how the consortium works, and has a default. Who takes part and what happens are none.
+A setting is a key that configures how the consortium works and has a default, such as `consensus.model`. The keys that
+say who takes part and what happens are not settings. `ipchain.scenario.switches` resets a setting by removing it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -17,22 +18,26 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 from ipchain.scenario.yaml.writing import Data, one_line
 
 Path = tuple[str | int, ...]
-"""Keys and places in lists, from the top of a file."""
+"""The mapping keys and list indexes that lead from the top of a file to a value."""
 
 _GROUPS: Final = {"consensus": CONSENSUS, "governance": GOVERNANCE, "network": NETWORK}
-"""Each of their keys is a setting. A single value stands for the first."""
-_NO_SETTINGS: Final = frozenset(
+"""The sections in which every key is a setting. A scalar, as in `consensus: raft`, is the value of the first key."""
+_NON_SETTING_KEYS: Final = frozenset(
     {"ipchain", "duration", "extends", "plugins", "offices", "parties", "ledgers", "links", "holdings", "steps", "load"}
     | {"motions", "faults", "expect", "ask", "answers", "built_in", "variants", "compare", "measure", "budget"}
     | {"switched_off", "skip_quiet", *(key.key for key in HEADER if key.key != "law")}
 )
-_OF_AN_OFFICE: Final = ("weight", "review", "closed")
-_OF_NO_LINK: Final = ("id", "between")
-_OF_NOTARIES: Final = ("notaries", "signatures")
+_OFFICE_SETTINGS: Final = ("weight", "review", "closed")
+_NON_SETTING_LINK_KEYS: Final = ("id", "between")
+_NOTARY_SETTINGS: Final = ("notaries", "signatures")
 
 
 class Setting(NamedTuple):
-    """One written setting. `of` is its ledger, link or office; `needs` is the setting without which it is none."""
+    """One setting as the file writes it.
+
+    `name` is its dotted name, and `key` its declaration. `of` names the ledger, link or office that it belongs to,
+    if any. `needs` names another setting without which this one has no meaning.
+    """
 
     name: str
     path: Path
@@ -44,75 +49,117 @@ class Setting(NamedTuple):
 
     @property
     def is_default(self) -> bool:
-        """True if the file only repeats the default."""
+        """Whether the file only repeats the default."""
         data = data_of(self.node)
         return data in (self.default, {"model": self.default}) or one_line(data) == self.default
 
 
 def data_of(node: Node) -> Data:
-    """A node without its positions."""
+    """Convert a YAML node to plain dicts, lists and strings."""
     if isinstance(node, MapNode):
-        return {one.key.text: data_of(one.value) for one in node.entries}
-    return [data_of(one) for one in node.items] if isinstance(node, ListNode) else node.text
+        return {entry.key.text: data_of(entry.value) for entry in node.entries}
+    if isinstance(node, ListNode):
+        return [data_of(item) for item in node.items]
+    return node.text
 
 
 def written_settings(tree: MapNode) -> Iterator[Setting]:
-    """Those at the top in the order of the file, then those of offices, ledgers and links."""
+    """Yield the top-level settings in file order, and then those of the offices, ledgers and links."""
+    yield from _iter_top_level_settings(tree)
+    yield from _iter_office_settings(tree)
+    yield from _iter_ledger_settings(tree)
+    yield from _iter_link_settings(tree)
+
+
+def _iter_top_level_settings(tree: MapNode) -> Iterator[Setting]:
     for name, node in _entries(tree):
         if name in _GROUPS:
-            yield from _of_group((name,), node, _GROUPS[name])
-        elif name not in _NO_SETTINGS and (key := TOP.field(name)):
-            yield Setting(name, (name,), key, node, NEWEST_EDITION if name == "law" else key.default)
+            yield from _iter_group_settings((name,), node, _GROUPS[name])
+            continue
+        key = TOP.field(name)
+        if key and name not in _NON_SETTING_KEYS:
+            default = NEWEST_EDITION if name == "law" else key.default
+            yield Setting(name, (name,), key, node, default)
+
+
+def _iter_office_settings(tree: MapNode) -> Iterator[Setting]:
     for code, office in _entries(tree.get("offices")):
         for name, node in _entries(office):
-            if name in _OF_AN_OFFICE and (key := OFFICE.field(name)):
-                yield Setting(f"offices.{code}.{name}", ("offices", code, name), key, node, key.default, code)
+            key = OFFICE.field(name)
+            if key and name in _OFFICE_SETTINGS:
+                yield Setting(f"offices.{code}.{name}", ("offices", code, name), key, node, key.default, of=code)
+
+
+def _iter_ledger_settings(tree: MapNode) -> Iterator[Setting]:
     for ledger, details in _entries(tree.get("ledgers")):
-        for name, node in (entry for entry in _entries(details) if entry[0] in _GROUPS):
-            yield from (one._replace(of=ledger) for one in _of_group(("ledgers", ledger, name), node, _GROUPS[name]))
+        for name, node in _entries(details):
+            if name in _GROUPS:
+                for setting in _iter_group_settings(("ledgers", ledger, name), node, _GROUPS[name]):
+                    yield setting._replace(of=ledger)
+
+
+def _iter_link_settings(tree: MapNode) -> Iterator[Setting]:
     links = tree.get("links")
-    for place, link in enumerate(links.items if isinstance(links, ListNode) else ()):
-        named = dict(_entries(link)).get("id")
-        of = named.text if isinstance(named, ScalarNode) else f"link-{place + 1}"
+    if not isinstance(links, ListNode):
+        return
+    for index, link in enumerate(links.items):
+        id_node = dict(_entries(link)).get("id")
+        link_id = id_node.text if isinstance(id_node, ScalarNode) else f"link-{index + 1}"
         for name, node in _entries(link):
-            if name not in _OF_NO_LINK and (key := LINK.field(name)):
-                needs = f"links.{of}.proof" if name in _OF_NOTARIES else ""
-                yield Setting(f"links.{of}.{name}", ("links", place, name), key, node, key.default, of, needs)
+            key = LINK.field(name)
+            if key and name not in _NON_SETTING_LINK_KEYS:
+                needs = f"links.{link_id}.proof" if name in _NOTARY_SETTINGS else ""
+                yield Setting(f"links.{link_id}.{name}", ("links", index, name), key, node, key.default, link_id, needs)
 
 
-def _entries(node: Node | None) -> list[tuple[str, Node]]:
-    return [(one.key.text, one.value) for one in node.entries] if isinstance(node, MapNode) else []
-
-
-def _of_group(path: tuple[str, ...], node: Node, group: Group) -> Iterator[Setting]:
-    first, prefix = group.fields[0], ".".join(path)
+def _iter_group_settings(path: tuple[str, ...], node: Node, group: Group) -> Iterator[Setting]:
+    """Yield the settings in one section of `_GROUPS`. A key that the default model lacks needs the model's setting."""
+    prefix = ".".join(path)
+    model_key = group.fields[0]
+    model_setting = f"{prefix}.{model_key.key}"
     if isinstance(node, ScalarNode):
-        yield Setting(f"{prefix}.{first.key}", path, first, node, first.default)
+        yield Setting(model_setting, path, model_key, node, model_key.default)
+
     for name, value in _entries(node):
         if key := group.field(name):
-            needs = f"{prefix}.{first.key}" if key.models and first.default not in key.models else ""
+            needs = model_setting if key.models and model_key.default not in key.models else ""
             yield Setting(f"{prefix}.{name}", (*path, name), key, value, key.default, needs=needs)
 
 
+def _entries(node: Node | None) -> list[tuple[str, Node]]:
+    """List the keys and values of a mapping. Any other node has none."""
+    if not isinstance(node, MapNode):
+        return []
+    return [(entry.key.text, entry.value) for entry in node.entries]
+
+
 def without_settings(tree: MapNode, names: Sequence[str]) -> MapNode:
-    """The tree without these settings, and without those that need them."""
-    for one in [one for one in written_settings(tree) if one.name in names or one.needs in names]:
-        tree = _without_key(tree, one.path)
+    """Return the tree without the named settings, and without the settings that need them."""
+    paths = [setting.path for setting in written_settings(tree) if setting.name in names or setting.needs in names]
+    for path in paths:
+        tree = _remove_key(tree, path)
     return tree
 
 
-def _without_key(node: MapNode, path: Path) -> MapNode:
-    def rest(value: Node) -> Node:
-        if isinstance(value, MapNode):
-            return _without_key(value, path[1:])
-        assert isinstance(value, ListNode), value
-        items = (
-            _without_key(one, path[2:]) if place == path[1] and isinstance(one, MapNode) else one
-            for place, one in enumerate(value.items)
-        )
-        return ListNode(value.spot, tuple(items))
+def _remove_key(node: MapNode, path: Path) -> MapNode:
+    """Return a copy of the mapping without the key at the end of the path."""
+    entries = []
+    for entry in node.entries:
+        if entry.key.text != path[0]:
+            entries.append(entry)
+        elif len(path) > 1:
+            entries.append(Entry(entry.key, _remove_nested_key(entry.value, path[1:])))
+    return MapNode(node.spot, tuple(entries))
 
-    kept = (one for one in node.entries if path[1:] or one.key.text != path[0])
-    return MapNode(
-        node.spot, tuple(Entry(one.key, rest(one.value)) if one.key.text == path[0] else one for one in kept)
-    )
+
+def _remove_nested_key(node: Node, path: Path) -> Node:
+    """Remove a key from a mapping, or from the list item whose index begins the path."""
+    if isinstance(node, MapNode):
+        return _remove_key(node, path)
+
+    assert isinstance(node, ListNode), node
+    items = list(node.items)
+    for index, item in enumerate(node.items):
+        if index == path[0] and isinstance(item, MapNode):
+            items[index] = _remove_key(item, path[1:])
+    return ListNode(node.spot, tuple(items))

@@ -1,9 +1,10 @@
-"""The key `switched_off`: steps, faults, loads and settings that stand in the file and are not played.
+"""The key `switched_off`: steps, faults, loads and settings that stay in the file but are left out of the run.
 
     switched_off: [japan-cut-off, dated_by]
 
-A setting goes back to its default before the file is read. The others are read and checked, and then left out as a
-change under `but_for` leaves them out. The expectations were written for the whole story, so they rest.
+A setting is reset to its default before the file is read. Steps, faults and loads are read and checked, and then
+removed in the same way as by a change under `but_for`. The expectations were written for the complete scenario, so they
+are suspended. `Scenario.written` keeps the scenario with all its steps, faults and loads.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -29,139 +30,190 @@ from ipchain.scenario.settings import Path, without_settings, written_settings
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, format_short_list
 
-_LISTS: Final = ("steps", "faults", "load")
-_SERVES_A_QUESTION: Final = frozenset({"always", "violates", "confidential"})
+_SWITCHABLE_LISTS: Final = ("steps", "faults", "load")
+_CHECKS_FOR_QUESTIONS: Final = frozenset({"always", "violates", "confidential"})
 
 
 def switched_tree(tree: MapNode) -> MapNode:
-    """The tree without the settings that are off, and without the expectations that these may have made invalid."""
-    names = [one.text for one in _items(tree.get(SWITCHED_OFF.key)) if isinstance(one, ScalarNode)]
+    """Remove the switched-off settings from the YAML tree, and the expectations that this may have made invalid."""
+    names = [node.text for node in _get_list_items(tree.get(SWITCHED_OFF.key)) if isinstance(node, ScalarNode)]
     if not names:
         return tree
-    ids = (one.get("id") for key in _LISTS for one in _items(tree.get(key)) if isinstance(one, MapNode))
-    rows = {one.text for one in ids if isinstance(one, ScalarNode)}
-    tree = without_settings(tree, [name for name in names if name not in rows])
-    # An expectation may give the question, or name the existing right that it is about.
+
+    item_ids = _collect_written_ids(tree)
+    tree = without_settings(tree, [name for name in names if name not in item_ids])
+    # An expectation may supply the question, or name the imported right that the question is about.
     if tree.get("ask") is None or tree.get("holdings") is not None:
         return tree
-    checks = (one for one in _items(tree.get("expect")) if isinstance(one, MapNode))
-    kept = ListNode(tree.spot, tuple(one for one in checks if not _SERVES_A_QUESTION.isdisjoint(one.keys())))
+    return _remove_expectations(tree)
+
+
+def _collect_written_ids(tree: MapNode) -> set[str]:
+    """Collect the ids that the file gives to its steps, faults and loads."""
+    ids = set()
+    for key in _SWITCHABLE_LISTS:
+        for item in _get_list_items(tree.get(key)):
+            id_node = item.get("id") if isinstance(item, MapNode) else None
+            if isinstance(id_node, ScalarNode):
+                ids.add(id_node.text)
+    return ids
+
+
+def _remove_expectations(tree: MapNode) -> MapNode:
+    """Remove the expectations that no question can need, and everything under `answers` except `central`."""
+    remaining_expectations = tuple(
+        expectation
+        for expectation in _get_list_items(tree.get("expect"))
+        if isinstance(expectation, MapNode) and not _CHECKS_FOR_QUESTIONS.isdisjoint(expectation.keys())
+    )
+
     entries = []
     for entry in tree.entries:
         if entry.key.text == "expect":
-            entries.append(Entry(entry.key, kept))
-        elif entry.key.text != "answers":
+            entries.append(Entry(entry.key, ListNode(tree.spot, remaining_expectations)))
+        elif entry.key.text == "answers":
+            central = entry.value.entry("central") if isinstance(entry.value, MapNode) else None
+            if central:
+                entries.append(Entry(entry.key, MapNode(entry.value.spot, (central,))))
+        else:
             entries.append(entry)
-        elif isinstance(entry.value, MapNode) and (central := entry.value.entry("central")):
-            entries.append(Entry(entry.key, MapNode(entry.value.spot, (central,))))
     return MapNode(tree.spot, tuple(entries))
 
 
-def _items(node: Node | None) -> Sequence[Node]:
+def _get_list_items(node: Node | None) -> Sequence[Node]:
     return node.items if isinstance(node, ListNode) else ()
 
 
-def row_ids(story: Scenario) -> list[str]:
-    """The steps, faults and loads that can be switched off."""
-    return [one.id for rows in (story.steps, story.faults, story.chaos, story.load) for one in rows]
+def row_ids(scenario: Scenario) -> list[str]:
+    """List the ids of the steps, faults and loads that can be switched off."""
+    return [item.id for items in (scenario.steps, scenario.faults, scenario.chaos, scenario.load) for item in items]
 
 
-def written_faults(story: Scenario) -> list[Fault]:
-    """One for each fault of the file."""
-    return [one for one in story.faults if whole_fault(one, story) == one.id]
+def written_faults(scenario: Scenario) -> list[Fault]:
+    """List one `Fault` for each fault in the file, even for a partition that the loader split by ledger."""
+    return [fault for fault in scenario.faults if whole_fault(fault, scenario) == fault.id]
 
 
-def row_paths(story: Scenario) -> dict[str, Path]:
-    """Where the file itself has each step, fault, load and setting."""
-    tree, written = repaired_tree(story.source, story.path, allow_large=True).tree, story.written or story
+def row_paths(scenario: Scenario) -> dict[str, Path]:
+    """Find the path of each step, fault, load and setting in the scenario's own file, by id or name."""
+    tree = repaired_tree(scenario.source, scenario.path, allow_large=True).tree
     assert isinstance(tree, MapNode), tree
-    found = {one.name: one.path for one in written_settings(tree)}
-    unnamed: dict[str, Iterator[Step | Fault | Load]] = {
-        "steps": iter(written.steps),
-        "faults": iter(written_faults(written)),
-        "load": iter(written.load),
+    paths = {setting.name: setting.path for setting in written_settings(tree)}
+
+    # An item without a written id has a generated one. To find it, walk the parsed items in step with the file.
+    complete_scenario = scenario.written or scenario
+    parsed_items: dict[str, Iterator[Step | Fault | Load]] = {
+        "steps": iter(complete_scenario.steps),
+        "faults": iter(written_faults(complete_scenario)),
+        "load": iter(complete_scenario.load),
     }
-    drawn = iter(written.chaos)
-    for key in _LISTS:
-        for place, item in enumerate(_items(tree.get(key))):
-            if isinstance(item, MapNode):
-                row, name = next(drawn if item.get("chaos") else unnamed[key], None), item.get("id")
-                found[name.text if isinstance(name, ScalarNode) else row.id if row else ""] = (key, place)
-    return found
+    parsed_chaos = iter(complete_scenario.chaos)
+    for key in _SWITCHABLE_LISTS:
+        for index, item in enumerate(_get_list_items(tree.get(key))):
+            if not isinstance(item, MapNode):
+                continue
+            parsed_item = next(parsed_chaos if item.get("chaos") else parsed_items[key], None)
+            parsed_id = parsed_item.id if parsed_item else ""
+            id_node = item.get("id")
+            item_id = id_node.text if isinstance(id_node, ScalarNode) else parsed_id
+            paths[item_id] = (key, index)
+    return paths
 
 
-def steps_played(top: ParsedMapping, written: Scenario) -> ParsedMapping:
-    """The file with only the steps that are played, for a check that the others need not pass."""
-    gone = with_dependants(written, top.values(SWITCHED_OFF.key, str))
-    blocks = tuple(block for name, block in with_ids(top.blocks("steps"), "step") if name not in gone)
+def steps_played(top: ParsedMapping, complete_scenario: Scenario) -> ParsedMapping:
+    """Return the parsed file with only the steps that will run, for checks that the others need not pass."""
+    removed_ids = with_dependants(complete_scenario, top.values(SWITCHED_OFF.key, str))
+    blocks = tuple(block for step_id, block in with_ids(top.blocks("steps"), "step") if step_id not in removed_ids)
     return structs.replace(top, fields={**top.fields, "steps": ParsedList(top.spot, blocks)})
 
 
-def switched(written: Scenario, top: ParsedMapping) -> Scenario:
-    """The story without the steps, faults and loads that are off, and without the steps that need them."""
+def switched(complete_scenario: Scenario, top: ParsedMapping) -> Scenario:
+    """Remove the switched-off steps, faults and loads from the scenario, and the steps that depend on them."""
     names = tuple(dict.fromkeys(top.values(SWITCHED_OFF.key, str)))
     if not names:
-        return written
-    story = changed(written, Change("", "without", names, gone=with_dependants(written, names)))
-    return replace(story, switched_off=names, written=written)
+        return complete_scenario
+    removal = Change("", "without", names, gone=with_dependants(complete_scenario, names))
+    return replace(changed(complete_scenario, removal), switched_off=names, written=complete_scenario)
 
 
-def with_questions(story: Scenario, questions: tuple[Question, ...]) -> Scenario:
-    """The story with the questions under `ask`.
+def with_questions(scenario: Scenario, questions: tuple[Question, ...]) -> Scenario:
+    """Add the questions under `ask` to the scenario.
 
-    With a switch off, it has those questions of the written story that still arise, and only the checks they need.
+    If anything is switched off, keep only the questions whose subject remains, and the expectations that they need.
     """
-    if story.written is None:
-        return replace(story, ask=questions)
-    written = replace(story.written, ask=questions)
-    gone = set(row_ids(written)) - set(row_ids(story))
-    left = tuple(
-        structs.replace(one, but_for=tuple(text for text in one.but_for if gone.isdisjoint(_named_by(text))))
-        for one in questions_of(written)
-        if not _lost_subject(one, written, gone)
-    )
-    return replace(story, written=written, ask=left, expect=tuple(dict.fromkeys(_checks(left, story, written))))
+    if scenario.written is None:
+        return replace(scenario, ask=questions)
+
+    complete_scenario = replace(scenario.written, ask=questions)
+    removed_ids = set(row_ids(complete_scenario)) - set(row_ids(scenario))
+    remaining_questions = []
+    for question in questions_of(complete_scenario):
+        if _find_lost_subject(question, complete_scenario, removed_ids):
+            continue
+        changes = tuple(change for change in question.but_for if removed_ids.isdisjoint(_list_names_in_change(change)))
+        remaining_questions.append(structs.replace(question, but_for=changes))
+
+    expectations = tuple(dict.fromkeys(_iter_needed_expectations(remaining_questions, scenario, complete_scenario)))
+    return replace(scenario, written=complete_scenario, ask=tuple(remaining_questions), expect=expectations)
 
 
-def _named_by(change: str) -> list[str]:
-    return [name.strip() for name in change.partition("=")[0].replace("+", ".").split(".")]
+def _list_names_in_change(change: str) -> list[str]:
+    """List the ids and keys that a change under `but_for` names, such as STEP and KEY in `STEP.KEY=X`."""
+    target = change.partition("=")[0]
+    return [name.strip() for name in target.replace("+", ".").split(".")]
 
 
-def subject_taken_by(name: str, written: Scenario) -> str | None:
-    """The step that the first question is about, if it goes off with this switch."""
-    return _lost_subject(questions_of(written)[0], written, with_dependants(written, [name]))
+def subject_taken_by(name: str, complete_scenario: Scenario) -> str | None:
+    """Return the subject of the first question if switching off `name` would remove it, and otherwise None."""
+    first_question = questions_of(complete_scenario)[0]
+    return _find_lost_subject(first_question, complete_scenario, with_dependants(complete_scenario, [name]))
 
 
-def _lost_subject(question: Question, written: Scenario, gone: Collection[str]) -> str | None:
-    """A question on a right outlasts its filing: the answer is that there is no such right."""
-    if question.deal and any(one.deal == question.deal and one.id not in gone for one in written.steps):
+def _find_lost_subject(question: Question, complete_scenario: Scenario, removed_ids: Collection[str]) -> str | None:
+    """Return the removed item that a question is about, or None if the question can still be answered.
+
+    A question about a deal remains while any of its steps does. A question about a right remains even without its
+    filing: the answer is then that there is no such right.
+    """
+    steps = complete_scenario.steps
+    if question.deal and any(step.deal == question.deal and step.id not in removed_ids for step in steps):
         return None
-    return subject_among(gone, structs.replace(question, right=""), written)
+    return subject_among(removed_ids, structs.replace(question, right=""), complete_scenario)
 
 
-def _checks(questions: Sequence[Question], story: Scenario, written: Scenario) -> Iterator[Expectation]:
+def _iter_needed_expectations(
+    questions: Sequence[Question], scenario: Scenario, complete_scenario: Scenario
+) -> Iterator[Expectation]:
+    """Yield the expectations that must be checked to answer the questions, with the severity `should`."""
     for question in questions:
-        if question.guarantee and question.guarantee not in checked_guarantees(story):
+        if question.guarantee and question.guarantee not in checked_guarantees(scenario):
             yield Expectation(question.guarantee, "always", Always(question.guarantee), "should", "", "", "", 0)
-        for one in written.expect if question.kind == "confidential" else ():
-            if isinstance(one.check, ReadBy) and one.check.step == question.of:
-                yield structs.replace(one, severity="should", answers="", central="")
+        if question.kind != "confidential":
+            continue
+        for expectation in complete_scenario.expect:
+            if isinstance(expectation.check, ReadBy) and expectation.check.step == question.of:
+                yield structs.replace(expectation, severity="should", answers="", central="")
 
 
 def check_switches(
-    top: ParsedMapping, stories: Sequence[Scenario], settings: Collection[str], report: ProblemReport
+    top: ParsedMapping, scenarios: Sequence[Scenario], settings: Collection[str], report: ProblemReport
 ) -> None:
-    """Report a name that nothing has (E404), and a switch that takes away the step of the first question (E209).
+    """Report an unknown name under `switched_off` (E404), and one that removes the first question's subject (E209).
 
-    `stories` are the scenario with its questions, and the cells of a comparison.
+    `scenarios` begins with the scenario that has the questions, followed by the cells of any comparison.
     """
-    every = [one.written or one for one in stories]
-    known, written = [*dict.fromkeys(name for one in every for name in row_ids(one)), *settings], every[0]
-    for leaf in (one for one in top.items(SWITCHED_OFF.key) if isinstance(one, Leaf)):
+    complete_scenarios = [scenario.written or scenario for scenario in scenarios]
+    known_ids = dict.fromkeys(item_id for scenario in complete_scenarios for item_id in row_ids(scenario))
+    known_names = [*known_ids, *settings]
+
+    for leaf in top.items(SWITCHED_OFF.key):
+        if not isinstance(leaf, Leaf):
+            continue
         name = truncate(leaf.text)
-        if leaf.text not in known:
-            said, here = f"there is no step, fault or setting '{name}'", f"Known here: {format_short_list(known)}."
-            report.add("E404", leaf.spot, said, did_you_mean(leaf.text, known) or "take it away", here)
-        elif subject := subject_taken_by(leaf.text, written):
-            said = f"the question is about '{subject}', which does not happen without '{name}'"
-            report.add("E209", leaf.spot, said, "switch it on again, or ask something else")
+        if leaf.text not in known_names:
+            note = did_you_mean(leaf.text, known_names) or "take it away"
+            advice = f"Known here: {format_short_list(known_names)}."
+            report.add("E404", leaf.spot, f"there is no step, fault or setting '{name}'", note, advice)
+        elif subject := subject_taken_by(leaf.text, complete_scenarios[0]):
+            message = f"the question is about '{subject}', which does not happen without '{name}'"
+            report.add("E209", leaf.spot, message, "switch it on again, or ask something else")

@@ -16,7 +16,7 @@ from ipchain.scenario.yaml.parser import Event
 
 
 class Damage(NamedTuple):
-    """One character: what people call it, and the plain character to write, quoted for a message."""
+    """A typographic character: its common name, and the plain replacement as an error message describes it."""
 
     name: str
     instead: str
@@ -61,7 +61,7 @@ DAMAGE: Final = {
 
 
 def damage_in(text: str) -> int | None:
-    """Where the first such character stands, counted from 0; None if the text is plain."""
+    """Return the index of the first character that is in `DAMAGE`, or None if the text has none."""
     for index, character in enumerate(text):
         if character in DAMAGE:
             return index
@@ -69,7 +69,7 @@ def damage_in(text: str) -> int | None:
 
 
 def name_of(character: str) -> str:
-    """What people call the character; it must be one of `DAMAGE`."""
+    """Return the common name of a character in `DAMAGE`."""
     return DAMAGE[character].name
 
 
@@ -79,7 +79,7 @@ MOST_DEPTH: Final = 24
 
 
 class TextLimits(NamedTuple):
-    """The most bytes and parser events of a text, and the advice for a text that has more."""
+    """The maximum size and number of parser events of a text, and the advice for a text that exceeds them."""
 
     size_bytes: int
     events: int
@@ -91,34 +91,34 @@ DATA_FILE: Final = TextLimits(MOST_BYTES, MOST_EVENTS)
 SCENARIO: Final = TextLimits(
     4 << 20, 250_000, ("Repeat things with 'load' instead of writing each one down, or run it with '--allow-large'.",)
 )
-"""Enough for the most steps and faults that `limits` allows, with an expectation per step and all defaults written."""
+"""Enough for the maximum steps and faults of `checking.limits`, with an expectation per step and all defaults."""
 LARGE_SCENARIO: Final = TextLimits(64 << 20, 4_000_000)
 
 # Byte order marks. UTF-32 comes first, because its mark begins with that of UTF-16.
-_MARKS: Final = (
+_BYTE_ORDER_MARKS: Final = (
     (b"\xff\xfe\0\0", "UTF-32"),
     (b"\xef\xbb\xbf", "UTF-8"),
     (b"\xff\xfe", "UTF-16-LE"),
     (b"\xfe\xff", "UTF-16-BE"),
 )
-# Control characters, and line ends that the parser counts but editors do not.
-# Before the first word of a line, or between a bullet and the keys or the list that begin on its line.
+# A tab before the first word of a line, or between a bullet and the keys or the list that begin on its line.
 _INDENTING_TAB: Final = re.compile(
     r"^ *+\t(?=[ \t]*+[^\s#])|^[ \u2022-]++\t(?=[ \t]*+(?:-\s|[^\s{\[#][^:\n]*+:(?:\s|$)))", re.MULTILINE
 )
+# Control characters, and line ends that the parser counts but editors do not.
 _FORBIDDEN: Final = re.compile(
     "[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]|\r(?!\n)"
 )
-# Brackets outside of quotes and comments; a quote opens a text only where a value can begin.
+# Brackets, and the quoted texts and comments in which they do not count. A quote opens only where a value can begin.
 _BRACKETS: Final = re.compile(
     r"""(?<![^\s\[{,:])"(?:\\.|[^"\\])*" | (?<![^\s\[{,:])'[^']*' | (?<!\S)\#.* | [\[\]{}]""", re.VERBOSE
 )
-_SAVE: Final = "save the file as 'UTF-8'"
+_SAVE_AS_UTF8: Final = "save the file as 'UTF-8'"
 _STRUCTURE: Final = re.compile(r"[,\[{]|: ")
 
 
 class Refused(Exception):
-    """Stops reading a text, and carries the problem."""
+    """Raised to stop reading a text. It carries the problem."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.message)
@@ -126,58 +126,55 @@ class Refused(Exception):
 
 
 def checked_text(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE) -> tuple[Source, str]:
-    """The text of a scenario, fit for the parser. Raises Refused for what no scenario may contain.
+    """Decode a YAML text and prepare it for the parser. Raise Refused if it is too large or has forbidden characters.
 
-    A tab that indents is refused, except in JSON: its width would decide what the file means. Any other is a space.
+    A tab that indents is refused, except in JSON, because its width would decide what the file means. Any other tab
+    becomes a space.
     """
     size = len(raw) if isinstance(raw, bytes) else len(raw.encode("utf-8", "surrogatepass"))
     if size > limits.size_bytes:
-        raise Refused(
-            Problem(
-                "E107",
-                Position(Source(name, ()), 1, 1),
-                f"the file is too large: {size:,} bytes; {limits.size_bytes // 1024:,} KiB are allowed",
-                advice=limits.advice,
-            )
-        )
-    text = _decoded(raw, name) if isinstance(raw, bytes) else raw
+        message = f"the file is too large: {size:,} bytes; {limits.size_bytes // 1024:,} KiB are allowed"
+        raise Refused(Problem("E107", Position(Source(name, ()), 1, 1), message, advice=limits.advice))
+
+    text = _decode(raw, name) if isinstance(raw, bytes) else raw
     source = Source.of(name, text)
-    if found := _FORBIDDEN.search(text):
-        raise Refused(_forbidden(source, text, found.start()))
+    if forbidden := _FORBIDDEN.search(text):
+        raise Refused(_explain_forbidden_character(source, text, forbidden.start()))
     if "\t" in text:
-        if not text.lstrip().startswith(("{", "[")) and (indenting := _INDENTING_TAB.search(text)):
-            raise Refused(
-                Problem(
-                    "E109",
-                    _spot_at(source, text, indenting.end() - 1),
-                    "a tab cannot be used here",
-                    "write spaces instead",
-                    wide=True,
-                )
-            )
+        _refuse_indenting_tab(source, text)
         text = text.replace("\t", " ")
-    if found_many := _surely_too_many(source, text, limits):
-        raise Refused(_too_many(found_many, limits))
-    if deep := _deep_line(source):
-        raise Refused(_too_deep(deep))
+
+    if position := _find_event_overflow(source, text, limits):
+        raise Refused(_build_event_count_problem(position, limits))
+    if position := _find_excessive_nesting(source):
+        raise Refused(_build_depth_problem(position))
     return source, text
+
+
+def _refuse_indenting_tab(source: Source, text: str) -> None:
+    is_json = text.lstrip().startswith(("{", "["))
+    if is_json:
+        return
+    if match := _INDENTING_TAB.search(text):
+        position = _locate_index(source, text, match.end() - 1)
+        raise Refused(Problem("E109", position, "a tab cannot be used here", "write spaces instead", wide=True))
 
 
 def guarded_events(
     source: Source, events: Iterable[Event], problems: list[Problem], limits: TextLimits
 ) -> Iterator[Event]:
-    """The parser's events, within the limits. Raises Refused when one is exceeded.
+    """Pass on the parser's events, and raise Refused as soon as they exceed a limit.
 
-    Anchors, aliases, tags and merge keys are added to `problems`. Reading goes on, because they are never expanded.
+    Anchors, aliases, tags and merge keys are added to `problems`. Reading continues, because they are never expanded.
     """
     depth = 0
     documents = 0
     for count, event in enumerate(events):
         if count > limits.events:
-            raise Refused(_too_many(event.spot, limits))
+            raise Refused(_build_event_count_problem(event.spot, limits))
         if event.kind == "directive":
-            said = "a directive ('%') is not used here"
-            raise Refused(Problem("E101", Position(source, 1, 1), said, "delete the line that begins with '%'"))
+            message = "a directive ('%') is not used here"
+            raise Refused(Problem("E101", Position(source, 1, 1), message, "delete the line that begins with '%'"))
         if event.kind == "document":
             documents += 1
             if documents > 1:
@@ -185,100 +182,109 @@ def guarded_events(
         elif event.kind in {"list", "map"}:
             depth += 1
             if depth > MOST_DEPTH:
-                raise Refused(_too_deep(event.spot))
+                raise Refused(_build_depth_problem(event.spot))
         elif event.kind == "end":
             depth -= 1
-        if problem := _not_used_here(event):
+        if problem := _check_unsupported_feature(event):
             problems.append(problem)
         yield event
 
 
 def encoding_of(raw: bytes) -> tuple[bytes, str]:
-    """The byte order mark of a text, which can be empty, and its encoding."""
-    return next((row for row in _MARKS if raw.startswith(row[0])), (b"", "UTF-8"))
+    """Return a text's byte order mark and its encoding. Without a mark, it is UTF-8."""
+    for mark, encoding in _BYTE_ORDER_MARKS:
+        if raw.startswith(mark):
+            return mark, encoding
+    return b"", "UTF-8"
 
 
-def _decoded(raw: bytes, name: str) -> str:
+def _decode(raw: bytes, name: str) -> str:
     """Decode as UTF-8, or as the byte order mark says."""
     mark, encoding = encoding_of(raw)
     if encoding == "UTF-32":
-        raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE))
+        raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE_AS_UTF8))
     body = raw[len(mark) :]
     try:
         return body.decode(encoding)
     except UnicodeDecodeError as error:
-        before = body[: error.start].decode(encoding)
+        valid_prefix = body[: error.start].decode(encoding)
         source = Source.of(name, body.decode(encoding, "replace"))
-        spot = _spot_at(source, before, len(before))
-        said = f"byte 0x{body[error.start]:02X} is not {encoding[:6].rstrip('-')} text"
-        raise Refused(Problem("E108", spot, said, _SAVE)) from None
+        position = _locate_index(source, valid_prefix, len(valid_prefix))
+        encoding_name = encoding[:6].rstrip("-")  # without the byte order
+        message = f"byte 0x{body[error.start]:02X} is not {encoding_name} text"
+        raise Refused(Problem("E108", position, message, _SAVE_AS_UTF8)) from None
 
 
-def _forbidden(source: Source, text: str, index: int) -> Problem:
+def _explain_forbidden_character(source: Source, text: str, index: int) -> Problem:
     character = text[index]
-    spot = _spot_at(source, text, index)
+    position = _locate_index(source, text, index)
     if character == "\r":
-        return Problem("E108", spot, "a carriage return stands alone", "end lines with a line feed")
+        return Problem("E108", position, "a carriage return stands alone", "end lines with a line feed")
     if character == "\ufeff":
-        return Problem("E108", spot, "a byte order mark stands within the text", "delete it")
-    return Problem("E108", spot, f"an invisible character stands here (U+{ord(character):04X})", "delete it")
+        return Problem("E108", position, "a byte order mark stands within the text", "delete it")
+    return Problem("E108", position, f"an invisible character stands here (U+{ord(character):04X})", "delete it")
 
 
-def _spot_at(source: Source, text: str, index: int) -> Position:
+def _locate_index(source: Source, text: str, index: int) -> Position:
+    """Convert an index into the text to a line and column, both counted from 1."""
     line = text.count("\n", 0, index) + 1
-    return Position(source, line, index - (text.rfind("\n", 0, index) + 1) + 1)
+    line_start = text.rfind("\n", 0, index) + 1
+    return Position(source, line, index - line_start + 1)
 
 
-def _surely_too_many(source: Source, text: str, limits: TextLimits) -> Position | None:
-    """A cheap bound before parsing: where the text must have passed the limit.
+def _find_event_overflow(source: Source, text: str, limits: TextLimits) -> Position | None:
+    """Estimate cheaply, before parsing, where the text exceeds the limit on events. Return None if it may not.
 
-    A bracket makes two events, a comma or a colon at least one, and a colon with its key and value two. Signs in
-    prose count too, but no file of this size has so many of them.
+    A bracket makes two events, a comma or a colon at least one, and a colon with its key and value two. Punctuation
+    in prose is counted too, but no file of this size has enough of it to matter.
     """
     if len(source.lines) > limits.events:
         return Position(source, limits.events + 1, 1)
     if 2 * len(text) <= limits.events:
         return None
-    parts = pairs = 0
-    for sign in _STRUCTURE.finditer(text):
-        parts += 2 if sign[0] in "[{" else 1
-        pairs += 2 if sign[0] == ": " else 0
-        if parts > limits.events or pairs > limits.events:
-            return _spot_at(source, text, sign.start())
+
+    events_by_punctuation = 0
+    events_by_pairs = 0
+    for match in _STRUCTURE.finditer(text):
+        events_by_punctuation += 2 if match[0] in "[{" else 1
+        events_by_pairs += 2 if match[0] == ": " else 0
+        if events_by_punctuation > limits.events or events_by_pairs > limits.events:
+            return _locate_index(source, text, match.start())
     return None
 
 
-def _deep_line(source: Source) -> Position | None:
-    """Where one line nests too deep. The parser looks ahead within a line, at a cost that grows with the square."""
+def _find_excessive_nesting(source: Source) -> Position | None:
+    """Find where a single line nests too deeply. The parser looks ahead within a line, at quadratic cost."""
     for number, line in enumerate(source.lines, 1):
         if line.count("[") + line.count("{") <= MOST_DEPTH:
             continue
         depth = 0
-        for found in _BRACKETS.finditer(line):
-            depth += {"[": 1, "{": 1, "]": -1, "}": -1}.get(found[0], 0)
+        for match in _BRACKETS.finditer(line):
+            depth += {"[": 1, "{": 1, "]": -1, "}": -1}.get(match[0], 0)
             if depth > MOST_DEPTH:
-                return Position(source, number, found.start() + 1)
+                return Position(source, number, match.start() + 1)
     return None
 
 
-def _too_deep(spot: Position) -> Problem:
-    return Problem("E107", spot, f"this is nested more than {MOST_DEPTH} levels deep")
+def _build_depth_problem(position: Position) -> Problem:
+    return Problem("E107", position, f"this is nested more than {MOST_DEPTH} levels deep")
 
 
-def _too_many(spot: Position, limits: TextLimits) -> Problem:
-    return Problem("E107", spot, f"the file has more than {limits.events:,} parts", advice=limits.advice)
+def _build_event_count_problem(position: Position, limits: TextLimits) -> Problem:
+    return Problem("E107", position, f"the file has more than {limits.events:,} parts", advice=limits.advice)
 
 
-def _not_used_here(event: Event) -> Problem | None:
-    spot = event.spot
+def _check_unsupported_feature(event: Event) -> Problem | None:
+    """Return the problem if the event has an alias, an anchor, a tag or a merge key."""
+    position = event.spot
     if event.kind == "alias":
-        said = f"'*{event.anchor}' refers to an anchor; anchors are not used here"
-        return Problem("E105", spot, said, "write the value itself", wide=True)
+        message = f"'*{event.anchor}' refers to an anchor; anchors are not used here"
+        return Problem("E105", position, message, "write the value itself", wide=True)
     if event.anchor is not None:
-        said = f"'&{event.anchor}' is an anchor; anchors are not used here"
-        return Problem("E105", spot, said, "to reuse a scenario, write 'extends: base.ipchain.yaml'", wide=True)
+        message = f"'&{event.anchor}' is an anchor; anchors are not used here"
+        return Problem("E105", position, message, "to reuse a scenario, write 'extends: base.ipchain.yaml'", wide=True)
     if event.tag is not None:
-        return Problem("E106", spot, f"the tag '{event.tag}' is not used here", "write the plain value", wide=True)
+        return Problem("E106", position, f"the tag '{event.tag}' is not used here", "write the plain value", wide=True)
     if event.text == "<<" and not event.quoted:
-        return Problem("E105", spot, "merge keys ('<<') are not used here", "write the keys themselves", wide=True)
+        return Problem("E105", position, "merge keys ('<<') are not used here", "write the keys themselves", wide=True)
     return None

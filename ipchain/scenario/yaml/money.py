@@ -1,10 +1,10 @@
-"""Reads an amount of money as people write it: a whole number with a currency of ISO 4217.
+"""Parse an amount of money as people write it: a whole number with an ISO 4217 currency.
 
-No currency here has three decimals, so a comma or a point before three digits marks thousands.
+No supported currency has three decimals, so a comma or a point before three digits is a thousands separator.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
@@ -14,7 +14,7 @@ from ipchain.suggestions import did_you_mean
 
 
 class Money(NamedTuple):
-    """So many whole units of a currency."""
+    """An amount in whole units of a currency."""
 
     amount: int
     currency: str
@@ -29,7 +29,7 @@ CURRENCIES: Final = (
     "PLN", "QAR", "RON", "RSD", "RUB", "SAR", "SEK", "SGD", "THB", "TRY", "TWD", "UAH", "USD", "VND", "XAF", "XOF",
     "XTS", "ZAR",
 )  # fmt: skip
-"""`XTS` is the code for tests, and the currency of invented offices."""
+"""The supported codes. `XTS` is the code for tests, and the currency of invented offices."""
 
 _SIGNS: Final = {
     "USD": "US$ USDOLLAR 美元", "CAD": "C$ CA$ CAN$ CANADIANDOLLAR", "AUD": "A$ AU$ AUSTRALIANDOLLAR",
@@ -38,62 +38,91 @@ _SIGNS: Final = {
     "JPY": "JP¥ YEN 円 日元", "KRW": "₩ WON", "INR": "₹ RS RUPEE", "RUB": "₽ ROUBLE RUBLE", "PLN": "ZŁ",
     "USD CAD AUD SGD HKD NZD MXN": "$ DOLLAR", "JPY CNY": "¥", "NOK SEK DKK": "KR",
 }  # fmt: skip
-"""The signs and words of currencies, without spaces and points."""
+"""The symbols and names of currencies, without spaces and points. A key with several codes has ambiguous symbols."""
 
-_MEANINGS: Final = {sign: codes.split() for codes, signs in _SIGNS.items() for sign in signs.split()}
+_CODES_BY_SIGN: Final = {sign: codes.split() for codes, signs in _SIGNS.items() for sign in signs.split()}
 
+# Captures the text before the number, the number, and the text after it. A dash in place of the cents is skipped.
 _AMOUNT: Final = re.compile(r"([^\d]*?) ?([0-9](?:[0-9.,'\u2019_ ]*[0-9])?)(?:[.,][-\u2013]+)? ?([^\d]*)")
+# Digits with one consistent thousands separator (`mark`), and optional cents after a different separator.
 _NUMBER: Final = re.compile(
     r"(?P<whole>0|[1-9]\d*|[1-9]\d{0,2}(?P<mark>[.,'\u2019_ ])(?:\d{2}(?P=mark))*\d{3}(?:(?P=mark)\d{3})*)"
     r"(?:(?!(?P=mark))[.,](?P<cents>\d{1,2}))?"
 )
-_EXAMPLE: Final = "write digits and one code, like '1000 USD'"
+_FORMAT_HINT: Final = "write digits and one code, like '1000 USD'"
 
 
 def money(text: str) -> Money | InvalidValue:
-    """`1000 USD`, `1,000 USD`, `EUR 850`, `850,00 €`, `1 000 CHF`, `US $850`, `850 pounds`."""
-    plain, shown = " ".join(normalize("NFKC", text).split()), truncate(text)
-    found = _AMOUNT.fullmatch(plain) if len(plain) < 64 else None
-    if found and (re.search("[-\u2212\u2013]", found[1]) or plain[0] + plain[-1] == "()"):
-        return InvalidValue("E302", f"'{shown}' is below zero", "write what is paid or owed, without a sign")
-    number = _NUMBER.fullmatch(found[2]) if found else None
-    if found is None or number is None:
-        return InvalidValue("E314", f"'{shown}' is not an amount of money", _EXAMPLE)
-    amount, signs = int(re.sub(r"\D", "", number["whole"])), list(filter(None, (found[1], found[3])))
-    if not signs:
-        return InvalidValue("E303", f"'{shown}' has no currency", f"write it like '{amount} EUR' or '{amount} USD'")
-    if not (meant := _currencies(signs)):
-        note = "write a sum: ipchain knows no sales of which to take a share" if "%" in plain else _EXAMPLE
-        return InvalidValue("E314", f"'{shown}' is not an amount of money", note)
-    if len(meant) > 1:
-        choices = " or ".join(f"'{amount} {one}'" for one in meant[:4])
-        return InvalidValue(
-            "E314", f"'{shown}' is ambiguous: several currencies are written '{signs[0]}'", f"write {choices}"
-        )
-    if isinstance(code := currency(meant[0]), InvalidValue):
+    """Parse an amount such as `1000 USD`, `1,000 USD`, `EUR 850`, `850,00 €`, `1 000 CHF`, `US $850`, `850 pounds`."""
+    normalised = " ".join(normalize("NFKC", text).split())
+    excerpt = truncate(text)
+    match = _AMOUNT.fullmatch(normalised) if len(normalised) < 64 else None
+    if match is None:
+        return InvalidValue("E314", f"'{excerpt}' is not an amount of money", _FORMAT_HINT)
+
+    prefix, digits, suffix = match.groups()
+    is_in_parentheses = normalised.startswith("(") and normalised.endswith(")")
+    if re.search("[-\u2212\u2013]", prefix) or is_in_parentheses:
+        return InvalidValue("E302", f"'{excerpt}' is below zero", "write what is paid or owed, without a sign")
+    number = _NUMBER.fullmatch(digits)
+    if number is None:
+        return InvalidValue("E314", f"'{excerpt}' is not an amount of money", _FORMAT_HINT)
+    amount = int(re.sub(r"\D", "", number["whole"]))
+
+    signs = [sign for sign in (prefix, suffix) if sign]
+    code = _resolve_currency(signs, amount, excerpt, is_percentage="%" in normalised)
+    if isinstance(code, InvalidValue):
         return code
+
     if int(number["cents"] or 0):
         note = f"write '{amount} {code}' or '{amount + 1} {code}'"
-        return InvalidValue("E314", f"'{shown}' is not a whole amount", note)
+        return InvalidValue("E314", f"'{excerpt}' is not a whole amount", note)
     if amount > LARGEST_AMOUNT:
-        return InvalidValue("E302", f"'{shown}' is too large", f"write at most '{LARGEST_AMOUNT} {code}'")
+        return InvalidValue("E302", f"'{excerpt}' is too large", f"write at most '{LARGEST_AMOUNT} {code}'")
     return Money(amount, code)
 
 
-def _currencies(signs: Iterable[str]) -> list[str]:
-    """The codes that all of these signs can mean, as in `$1,000 USD`. Three letters are taken for a code."""
-    meanings = []
-    for sign in (re.sub("[ .]", "", sign).upper() for sign in signs):
-        both = re.fullmatch("([A-Z]{3})([$€£¥])", sign)
-        for part in both.groups() if both and sign not in _MEANINGS else (sign,):
-            code = [part] if re.fullmatch("[A-Z]{3}", part) else []
-            meanings.append(_MEANINGS.get(part) or _MEANINGS.get(part.removesuffix("S")) or code)
-    return [code for code in meanings[0] if all(code in codes for codes in meanings)]
+def _resolve_currency(signs: Sequence[str], amount: int, excerpt: str, *, is_percentage: bool) -> str | InvalidValue:
+    """Find the one currency that the signs around a number mean. The other arguments are for error messages."""
+    if not signs:
+        return InvalidValue("E303", f"'{excerpt}' has no currency", f"write it like '{amount} EUR' or '{amount} USD'")
+
+    candidates = _list_possible_currencies(signs)
+    if not candidates:
+        note = "write a sum: ipchain knows no sales of which to take a share" if is_percentage else _FORMAT_HINT
+        return InvalidValue("E314", f"'{excerpt}' is not an amount of money", note)
+    if len(candidates) > 1:
+        message = f"'{excerpt}' is ambiguous: several currencies are written '{signs[0]}'"
+        choices = " or ".join(f"'{amount} {code}'" for code in candidates[:4])
+        return InvalidValue("E314", message, f"write {choices}")
+    return currency(candidates[0])
+
+
+def _list_possible_currencies(signs: Sequence[str]) -> list[str]:
+    """List the codes that agree with all the signs, such as `$` and `USD` in `$1,000 USD`."""
+    codes_per_sign: list[list[str]] = []
+    for written_sign in signs:
+        sign = re.sub("[ .]", "", written_sign).upper()
+        code_with_symbol = re.fullmatch("([A-Z]{3})([$€£¥])", sign)
+        if code_with_symbol and sign not in _CODES_BY_SIGN:
+            codes_per_sign.extend(map(_look_up_sign, code_with_symbol.groups()))
+        else:
+            codes_per_sign.append(_look_up_sign(sign))
+
+    common_codes = set(codes_per_sign[0]).intersection(*codes_per_sign)
+    return [code for code in codes_per_sign[0] if code in common_codes]
+
+
+def _look_up_sign(sign: str) -> list[str]:
+    """List the codes that a symbol or name can mean, also in the plural. Any other three letters count as a code."""
+    if codes := _CODES_BY_SIGN.get(sign) or _CODES_BY_SIGN.get(sign.removesuffix("S")):
+        return codes
+    return [sign] if re.fullmatch("[A-Z]{3}", sign) else []
 
 
 def currency(text: str) -> str | InvalidValue:
-    """The code of a currency."""
+    """Parse the code of a supported currency."""
     if text in CURRENCIES:
         return text
-    note = did_you_mean(text, CURRENCIES) or _EXAMPLE
+    note = did_you_mean(text, CURRENCIES) or _FORMAT_HINT
     return InvalidValue("E314", f"'{truncate(text)}' is not a currency that ipchain knows", note)

@@ -1,8 +1,8 @@
-"""YAML events with positions. No library ever resolves a tag or builds an object.
+"""Parse YAML into events with positions. No library ever resolves a tag or builds an object.
 
-PyYAML's C parser (libyaml) reads ordinary files. It implements YAML 1.1, and the format is YAML 1.2. So ruamel.yaml
-reads the texts that libyaml refuses or would read differently, such as JSON with surrogate pairs, and has the last word
-on syntax errors. It is several times slower, and is imported only then.
+PyYAML's C parser (libyaml) reads ordinary files. It implements YAML 1.1, but the scenario format is YAML 1.2. So
+ruamel.yaml reads the texts that libyaml rejects or would read differently, such as JSON with surrogate pairs, and it
+decides what is a syntax error. It is several times slower, and is imported only when needed.
 """
 
 import re
@@ -48,7 +48,7 @@ class NeedsFullParser(Exception):
 
 @dataclass
 class NotYaml(Exception):
-    """A syntax error in the parser's words. Marks are (line, column) from 0, or None where it gives none."""
+    """A syntax error as the parser describes it. A mark is (line, column), counted from 0, or None if not given."""
 
     context: str = ""
     problem: str = ""
@@ -57,13 +57,14 @@ class NotYaml(Exception):
 
 
 def fast_events(source: Source, text: str) -> Iterator[Event]:
-    """The events from libyaml. Raises NeedsFullParser."""
+    """Yield the events from libyaml. Raise NeedsFullParser if the text must be parsed again with ruamel.yaml."""
     if not yaml.__with_libyaml__ or _READ_DIFFERENTLY.search(text):
         raise NeedsFullParser
     try:
-        for event in _events(source, yaml.parse(text, yaml.CBaseLoader)):
-            # The parsers disagree on where an empty value stands, and on which characters an anchor or tag may have.
-            if event.anchor or event.tag or (event.kind == "scalar" and not (event.text or event.quoted)):
+        for event in _convert_events(source, yaml.parse(text, yaml.CBaseLoader)):
+            # The parsers disagree on the position of an empty value, and on the characters of an anchor or tag.
+            is_empty_value = event.kind == "scalar" and not event.text and not event.quoted
+            if is_empty_value or event.anchor or event.tag:
                 raise NeedsFullParser
             yield event
     except (yaml.YAMLError, ValueError) as error:
@@ -71,12 +72,12 @@ def fast_events(source: Source, text: str) -> Iterator[Event]:
 
 
 def full_events(source: Source, text: str) -> Iterator[Event]:
-    """The events from ruamel.yaml. Raises NotYaml."""
+    """Yield the events from ruamel.yaml. Raise NotYaml for a syntax error."""
     from ruamel.yaml.error import MarkedYAMLError, YAMLError  # noqa: PLC0415
     from ruamel.yaml.main import YAML  # noqa: PLC0415
 
     try:
-        yield from _events(source, YAML(typ="safe", pure=True).parse(text))
+        yield from _convert_events(source, YAML(typ="safe", pure=True).parse(text))
     except MarkedYAMLError as error:
         marks = [mark and (mark.line, mark.column) for mark in (error.context_mark, error.problem_mark)]
         raise NotYaml(error.context or "", error.problem or "", *marks) from error
@@ -85,7 +86,8 @@ def full_events(source: Source, text: str) -> Iterator[Event]:
         raise NotYaml from error
 
 
-def _events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
+def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
+    """Convert the events of either library to `Event`, and skip those that `_KINDS` does not list."""
     for event in events:
         kind = _KINDS.get(type(event).__name__)
         if kind is None:
@@ -93,7 +95,9 @@ def _events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
         if kind == "document" and (event.version or event.tags):
             kind = "directive"
         text, style = (event.value, event.style) if kind == "scalar" else ("", None)
-        start, end = event.start_mark, event.end_mark
+
+        start = event.start_mark
+        end = event.end_mark
         length = end.column - start.column if end.line == start.line else 0
         if length <= 0 and style in {"'", '"'}:
             # A quoted value over several lines is marked to the end of its first line.
