@@ -1,4 +1,4 @@
-"""What a run says about the costs that it assumed, how busy its offices were, and what they paid."""
+"""Reports the costs that a run assumed, the processor utilisation of its offices, and what each office paid."""
 
 from collections.abc import Iterator
 from fractions import Fraction
@@ -12,11 +12,11 @@ from ipchain.sentences.sentence import Section, Sentence
 
 say: Final = Section("terminal")
 
-_MOST_NAMED: Final = 7
+_MAX_NAMED_OFFICES: Final = 7
 
 
 def cost_remarks(result: Result) -> Iterator[Sentence]:
-    """Lines for the terminal and the summary; none for a scenario without costs, clients or a lone server."""
+    """Yield lines for the terminal and the summary. Yield none unless there are costs, clients or a single server."""
     scenario = result.scenario
     if scenario.is_lone:
         yield say("alone", office=scenario.offices[0].code)
@@ -24,33 +24,44 @@ def cost_remarks(result: Result) -> Iterator[Sentence]:
         yield say("clients", line=clients_text(scenario.clients))
     if scenario.costs is not None:
         yield say("costs-live") if result.live else say("costs", costs=costs_text(scenario.costs))
-    shares = [
-        (f"{name} {office}".lstrip(), share)
-        for name, part in (result.parts or {"": result}).items()
-        for office, share in busy_shares(part)
+
+    utilisations = [
+        (f"{ledger_name} {office}".lstrip(), share)
+        for ledger_name, ledger_result in (result.parts or {"": result}).items()
+        for office, share in busy_shares(ledger_result)
     ]
-    if shares:
-        shares.sort(key=lambda one: -one[1])
-        offices = ", ".join(f"{office} {_per_cent(share)}" for office, share in shares[:_MOST_NAMED])
-        if len(shares) > _MOST_NAMED:
-            offices = say("busy-others", offices=offices, share=_per_cent(shares[_MOST_NAMED][1]))
-        yield say("busy", offices=offices)
+    if utilisations:
+        yield _describe_utilisation(utilisations)
+
+
+def _describe_utilisation(utilisations: list[tuple[str, Fraction]]) -> Sentence:
+    """Name the busiest offices with their utilisation, and give an upper bound for the others."""
+    busiest_first = sorted(utilisations, key=lambda utilisation: -utilisation[1])
+    offices = ", ".join(f"{office} {_format_per_cent(share)}" for office, share in busiest_first[:_MAX_NAMED_OFFICES])
+    if len(busiest_first) > _MAX_NAMED_OFFICES:
+        _, next_share = busiest_first[_MAX_NAMED_OFFICES]
+        offices = say("busy-others", offices=offices, share=_format_per_cent(next_share))
+    return say("busy", offices=offices)
 
 
 def busy_shares(result: Result) -> list[tuple[str, Fraction]]:
-    """How busy each office's processor was; empty where no costs were spent."""
-    detail = next((one.detail for one in result.measurements if one.name == "busy_share"), {})
-    return [(office.code, detail[office.code]) for office in result.scenario.offices if office.code in detail]
+    """List the share of time in which each office's processor was busy. Empty if no costs were incurred."""
+    shares = next((measurement.detail for measurement in result.measurements if measurement.name == "busy_share"), {})
+    return [(office.code, shares[office.code]) for office in result.scenario.offices if office.code in shares]
 
 
 def paid_by_office(result: Result) -> dict[OfficeId, dict[str, int]]:
-    """What each office paid in the run and would pay in a year, by metric, where that was measured."""
-    details = {one.name: one.detail for one in result.measurements if one.name in PAID}
-    return {
-        office.code: {name: int(detail[office.code]) for name, detail in details.items() if office.code in detail}
-        for office in result.scenario.offices
+    """Return what each office paid in the run and would pay in a year, by metric. Unmeasured ones are left out."""
+    amounts_by_metric = {
+        measurement.name: measurement.detail for measurement in result.measurements if measurement.name in PAID
     }
+    payments = {}
+    for office in result.scenario.offices:
+        payments[office.code] = {
+            metric: int(amounts[office.code]) for metric, amounts in amounts_by_metric.items() if office.code in amounts
+        }
+    return payments
 
 
-def _per_cent(share: Fraction) -> str:
+def _format_per_cent(share: Fraction) -> str:
     return f"{float(share * 100):.1f} %"

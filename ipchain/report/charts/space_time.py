@@ -1,7 +1,8 @@
-"""The space-time diagram: a lane per office, time to the right, messages as arrows, events as marks.
+"""Draws the space-time diagram of a run: a lane per office, time to the right, messages as arrows, events as marks.
 
-The first window starts shortly before the first failure or fault, and needs no script. `space_time.js` draws other
-windows from `space_time_data`. Arrows share a few SVG paths to keep the file small.
+This module draws the first time window, which starts shortly before the first failure or fault, as static SVG.
+`space_time.js` draws other windows from `space_time_data`. Arrows share a few SVG paths to keep the file small.
+
 Source of the form: Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System", figure 1.
 """
 
@@ -42,7 +43,7 @@ HEAD = 5.0
 
 
 class Arrow(Struct, frozen=True):
-    """From one place to another. One that is lost ends with a cross, one that leaves the window without a head."""
+    """A message in the diagram. A lost one ends in a cross, and one that `leaves` the window has no head."""
 
     x1: float
     y1: float
@@ -53,260 +54,277 @@ class Arrow(Struct, frozen=True):
 
 
 def lines(arrows: Sequence[Arrow]) -> str:
-    """The shafts."""
-    return "".join(f"M{number(a.x1)} {number(a.y1)}L{number(a.x2)} {number(a.y2)}" for a in arrows)
+    """Build one SVG path with the shafts of all arrows."""
+    return "".join(f"M{number(arrow.x1)} {number(arrow.y1)}L{number(arrow.x2)} {number(arrow.y2)}" for arrow in arrows)
 
 
 def heads(arrows: Sequence[Arrow]) -> str:
-    """A triangle at the end of each arrow that arrives."""
-    return "".join(_head(arrow) for arrow in arrows if not arrow.is_lost and not arrow.leaves)
+    """Build one SVG path with a triangle at the end of each arrow that arrives."""
+    return "".join(_build_arrowhead(arrow) for arrow in arrows if not arrow.is_lost and not arrow.leaves)
 
 
 def losses(arrows: Sequence[Arrow]) -> str:
-    """A cross at the end of each arrow that is lost."""
-    return shapes([(arrow.x2, arrow.y2) for arrow in arrows if arrow.is_lost and not arrow.leaves], SHAPES["cross"])
+    """Build one SVG path with a cross at the end of each arrow that is lost."""
+    ends = [(arrow.x2, arrow.y2) for arrow in arrows if arrow.is_lost and not arrow.leaves]
+    return shapes(ends, SHAPES["cross"])
 
 
-def _head(arrow: Arrow) -> str:
+def _build_arrowhead(arrow: Arrow) -> str:
     length = hypot(arrow.x2 - arrow.x1, arrow.y2 - arrow.y1)
     if not length:
         return ""
-    along_x, along_y = (arrow.x2 - arrow.x1) / length, (arrow.y2 - arrow.y1) / length
-    base_x, base_y = arrow.x2 - HEAD * along_x, arrow.y2 - HEAD * along_y
-    side_x, side_y = -along_y * HEAD / 3, along_x * HEAD / 3
+
+    unit_x, unit_y = (arrow.x2 - arrow.x1) / length, (arrow.y2 - arrow.y1) / length
+    base_x, base_y = arrow.x2 - HEAD * unit_x, arrow.y2 - HEAD * unit_y
+    side_x, side_y = -unit_y * HEAD / 3, unit_x * HEAD / 3
     corners = ((arrow.x2, arrow.y2), (base_x + side_x, base_y + side_y), (base_x - side_x, base_y - side_y))
     return "M" + "L".join(f"{number(x)} {number(y)}" for x, y in corners) + "Z"
 
 
 ID: Final = "space-time-arrows"
 FATES: Final = ("charts.arrived", "charts.lost_at_once", "charts.lost_under_way", "charts.lost_at_receiver")
-"""The key for each outcome of a message. All but the second take a time."""
+"""The sentence key for each fate of a message, indexed by its code. All but the second take a time."""
 
 LANES_HIGH: Final = (150, 460)
-"""Least and greatest height of all lanes together."""
+"""The minimum and maximum height of all lanes together."""
 
 LANE_GAP: Final = 70
-"""Between two lanes, where there is room."""
+"""The distance between two lanes, unless their total height would leave that range."""
 
 
 def space_time(run: Messages, words: Localizer) -> Figure:
-    """The first window of the diagram."""
+    """Draw the first window of the diagram, with its caption and a table of the same events."""
     title = words.say("charts.space_time_title")
-    finding = _finding(run, words)
+    finding = _describe_losses(run, words)
     note = words.sentences(
         words.say("charts.space_time_arrows") if run.recorded else "",
-        _begins(run, words),
-        _kept(run, words),
+        _describe_window_start(run, words),
+        _describe_coverage(run, words),
         phrases.faults(words, run.bands),
     )
-    svg = drawing(ID, title, finding, *_window(run, words))
-    return Figure(ID, title, finding, svg, _table(run, words), note)
+    svg = drawing(ID, title, finding, *_draw_window(run, words))
+    return Figure(ID, title, finding, svg, _build_table(run, words), note)
 
 
 class Frame(Struct, frozen=True):
-    """Where lanes are: the panel, and the height of each lane's middle line. The page's script gets the same."""
+    """The plot area, and the y coordinate of each office's lane. The page's script uses the same layout."""
 
     panel: Panel
     lanes: tuple[float, ...]
 
 
 def frame(run: Messages, top: float) -> Frame:
-    """Lanes under `top`, evenly apart."""
-    least, most = LANES_HIGH
-    count = len(run.offices)
-    height = min(most, max(least, LANE_GAP * count), max(least, most))
+    """Space the offices' lanes evenly below `top`."""
+    min_height, max_height = LANES_HIGH
+    lane_count = len(run.offices)
+    height = min(max_height, max(min_height, LANE_GAP * lane_count))
     panel = Panel(LEFT, WIDTH - RIGHT, top, top + height)
-    gap = height / count
-    return Frame(panel, tuple(top + gap * (place + 0.5) for place in range(count)))
+    gap = height / lane_count
+    return Frame(panel, tuple(top + gap * (index + 0.5) for index in range(lane_count)))
 
 
 def head_height(run: Messages) -> float:
-    """Room for the names of faults above the lanes, in every window."""
+    """Return the height to reserve above the lanes for the names of faults. It is the same in every window."""
     return 2.0 * LINE if run.bands or run.start_us is not None else 6.0
 
 
 # ---- sentences and table ------------------------------------------------------------------------
 
 
-def _finding(run: Messages, words: Localizer) -> str:
-    first, last = run.first
+def _describe_losses(run: Messages, words: Localizer) -> str:
+    """Say how many messages were sent in the first window, and how many of them were lost."""
+    start_us, end_us = run.first
     if not run.recorded:
         return words.say("charts.space_time_not_recorded")
+
     fates = [fate for *_, fate in sent_inside(run)]
-    since, until = milliseconds(first), milliseconds(last)
-    if not any(fates):
+    since, until = milliseconds(start_us), milliseconds(end_us)
+    lost_count = sum(fate != ARRIVED for fate in fates)
+    if not lost_count:
         return words.say("charts.space_time_none_lost", since=since, until=until, sent=len(fates))
-    said = words.say(
-        "charts.space_time_finding",
-        since=since,
-        until=until,
-        sent=len(fates),
-        lost=sum(fate != ARRIVED for fate in fates),
-    )
-    stopped = fates.count(LOST_AT_RECEIVER)
-    return words.sentences(said, words.say("charts.space_time_stopped", count=stopped) if stopped else "")
+
+    finding = words.say("charts.space_time_finding", since=since, until=until, sent=len(fates), lost=lost_count)
+    lost_at_receiver = fates.count(LOST_AT_RECEIVER)
+    stopped_note = words.say("charts.space_time_stopped", count=lost_at_receiver) if lost_at_receiver else ""
+    return words.sentences(finding, stopped_note)
 
 
-def _begins(run: Messages, words: Localizer) -> str:
+def _describe_window_start(run: Messages, words: Localizer) -> str:
     if run.start_us is None:
         return words.say("charts.space_time_from_start")
-    at = milliseconds(run.start_us)
+    start_time = milliseconds(run.start_us)
     if run.start_check:
-        return words.say("charts.space_time_from_failure", check=phrases.short(run.start_check), at=at)
-    return words.say("charts.space_time_from_fault", fault=phrases.short(run.start_fault), at=at)
+        return words.say("charts.space_time_from_failure", check=phrases.short(run.start_check), at=start_time)
+    return words.say("charts.space_time_from_fault", fault=phrases.short(run.start_fault), at=start_time)
 
 
-def _kept(run: Messages, words: Localizer) -> str:
-    kept, of = len(run.messages.at_us) + len(run.marks.at_us), run.messages_of + run.marks_of
-    if kept == of:
-        return words.say("charts.space_time_all_kept", events=kept)
-    return words.say("charts.space_time_kept", events=kept, of=of)
+def _describe_coverage(run: Messages, words: Localizer) -> str:
+    """Say how many of the run's events the page contains."""
+    included_count = len(run.messages.at_us) + len(run.marks.at_us)
+    total_count = run.messages_of + run.marks_of
+    if included_count == total_count:
+        return words.say("charts.space_time_all_kept", events=included_count)
+    return words.say("charts.space_time_kept", events=included_count, of=total_count)
 
 
-def _table(run: Messages, words: Localizer) -> Table:
-    """Messages and marks of the window, in order of time."""
-    head = ("charts.at", "charts.office", "charts.what", "charts.to", "charts.fate")
-    rows = sorted((*_message_rows(run, words), *_mark_rows(run, words)), key=lambda row: row[0])
-    return Table(tuple(words.say(key) for key in head), tuple(cells for _, cells in rows))
+def _build_table(run: Messages, words: Localizer) -> Table:
+    """Tabulate the messages and marks of the first window in time order."""
+    heading_keys = ("charts.at", "charts.office", "charts.what", "charts.to", "charts.fate")
+    rows = sorted((*_list_message_rows(run, words), *_list_mark_rows(run, words)), key=lambda row: row[0])
+    return Table(tuple(words.say(key) for key in heading_keys), tuple(cells for _, cells in rows))
 
 
-def _message_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
-    for at, sender, receiver, kind, took, fate in sent_inside(run):
-        became = words.say(FATES[fate], at=exactly(at + took)) if fate != LOST_AT_ONCE else words.say(FATES[fate])
-        yield at, (exactly(at), run.offices[sender], run.kinds[kind], run.offices[receiver], became)
+def _list_message_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+    for sent_us, sender, receiver, kind, delay_us, fate in sent_inside(run):
+        if fate == LOST_AT_ONCE:
+            outcome = words.say(FATES[fate])
+        else:
+            outcome = words.say(FATES[fate], at=exactly(sent_us + delay_us))
+        yield sent_us, (exactly(sent_us), run.offices[sender], run.kinds[kind], run.offices[receiver], outcome)
 
 
-def _mark_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
-    for at, office, mark, says in marks_inside(run):
-        yield at, (exactly(at), run.offices[office], tells(mark, says, words), "", "")
+def _list_mark_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+    for at_us, office, mark_id, details in marks_inside(run):
+        yield at_us, (exactly(at_us), run.offices[office], tells(mark_id, details, words), "", "")
 
 
-def tells(mark: str, says: Sequence[str], words: Localizer) -> str:
-    """What an office did, as a sentence."""
-    known = MARK_BY_ID[mark]
-    facts = dict(zip(known.facts, says, strict=True))
+def tells(mark_id: str, details: Sequence[str], words: Localizer) -> str:
+    """Describe an event at an office. `details` fill the placeholders of the mark's sentence, in order."""
+    mark = MARK_BY_ID[mark_id]
+    facts = dict(zip(mark.facts, details, strict=True))
     if "verb" in facts:
         facts["verb"] = words.word("verb", facts["verb"])
-    return words.say(known.tells, **facts)
+    return words.say(mark.tells, **facts)
 
 
 def sent_inside(run: Messages) -> list[tuple[Micros, int, int, int, Micros, int]]:
-    """The messages sent in the first window; never more than it may hold."""
-    first, last = run.first
+    """List the messages sent in the first window, up to its limit, as (time, sender, receiver, kind, delay, fate)."""
+    start_us, end_us = run.first
     table = run.messages
-    columns = zip(table.at_us, table.senders, table.receivers, table.kinds, table.took_us, table.fates, strict=True)
-    return [row for row in columns if first <= row[0] < last][:STATIC]
+    rows = zip(table.at_us, table.senders, table.receivers, table.kinds, table.took_us, table.fates, strict=True)
+    return [row for row in rows if start_us <= row[0] < end_us][:STATIC]
 
 
 def marks_inside(run: Messages) -> list[tuple[Micros, int, str, tuple[str, ...]]]:
-    """The marks of the first window."""
-    first, last = run.first
+    """List the marks of the first window as (time, office, mark id, details)."""
+    start_us, end_us = run.first
     marks = run.marks
-    columns = zip(marks.at_us, marks.offices, marks.marks, marks.says, strict=True)
-    return [row for row in columns if first <= row[0] < last]
+    rows = zip(marks.at_us, marks.offices, marks.marks, marks.says, strict=True)
+    return [row for row in rows if start_us <= row[0] < end_us]
 
 
 # ---- drawing ------------------------------------------------------------------------------------
 
 
-def _window(run: Messages, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_window(run: Messages, words: Localizer) -> tuple[tuple[int, float], Markup]:
+    """Draw the first window, and return its size and its SVG content."""
     top = head_height(run)
-    placed = frame(run, top)
-    panel = placed.panel
+    layout = frame(run, top)
+    panel = layout.panel
     scale = panel.over_time(*run.first)
+
     parts = [
         band_names(run.bands, scale, 0).svg,
         shading(run.bands, scale, top, panel.bottom),
         time_axis(panel, scale, words.say("charts.time_of_run")),
-        _start(run, scale, panel, words),
-        *(_lane(run, place, y, scale) for place, y in enumerate(placed.lanes)),
-        *_arrows(run, scale, placed),
-        *_marks(run, scale, placed),
+        _draw_failure_line(run, scale, panel, words),
+        *(_draw_lane(run, office_index, y, scale) for office_index, y in enumerate(layout.lanes)),
+        *_draw_arrows(run, scale, layout),
+        *_draw_marks(run, scale, layout),
     ]
-    keys, height = legend(_legend(run, words), panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + height), group([*parts, keys])
+    legend_top = panel.bottom + AXIS + 4
+    legend_svg, legend_height = legend(_list_legend_entries(run, words), legend_top)
+    return (WIDTH, legend_top + legend_height), group([*parts, legend_svg])
 
 
-def _start(run: Messages, scale: Linear, panel: Panel, words: Localizer) -> Markup:
-    """The moment of the first failure; that of a fault shows as the edge of its band."""
+def _draw_failure_line(run: Messages, scale: Linear, panel: Panel, words: Localizer) -> Markup:
+    """Draw a vertical line at the first failed check. A fault needs none: the edge of its band shows its start."""
     if run.start_us is None or not run.start_check:
         return EMPTY
-    place = scale.at(run.start_us)
-    name = words.say("charts.first_failure")
-    return group((line(place, LINE, place, panel.bottom, "failure"), text(place + 4, 1.5 * LINE, name, "failed")))
+    x = scale.at(run.start_us)
+    label = words.say("charts.first_failure")
+    return group((line(x, LINE, x, panel.bottom, "failure"), text(x + 4, 1.5 * LINE, label, "failed")))
 
 
-def _lane(run: Messages, place: int, y: float, scale: Linear) -> Markup:
-    parts = [line(scale.start, y, scale.stop, y, "base"), text(0, y, run.offices[place], "name")]
-    parts.extend(
-        line(scale.at(since), y, scale.at(until), y, class_)
-        for since, until, class_ in idle(run, place)
-        if since < scale.high and until > scale.low
-    )
+def _draw_lane(run: Messages, office_index: int, y: float, scale: Linear) -> Markup:
+    parts = [line(scale.start, y, scale.stop, y, "base"), text(0, y, run.offices[office_index], "name")]
+    for since_us, until_us, class_ in idle(run, office_index):
+        if since_us < scale.high and until_us > scale.low:
+            parts.append(line(scale.at(since_us), y, scale.at(until_us), y, class_))
     return group(parts)
 
 
-def idle(run: Messages, office: int) -> Iterator[tuple[Micros, Micros, str]]:
-    """When an office was stopped or paused, as far as the kept marks tell, with the class of its lane."""
-    since: Micros | None = None
-    for at, who, mark in zip(run.marks.at_us, run.marks.offices, run.marks.marks, strict=True):
-        if who != office:
+def idle(run: Messages, office_index: int) -> Iterator[tuple[Micros, Micros, str]]:
+    """Yield (start, end, CSS class) for each period in which the page's marks show the office stopped or paused."""
+    down_since_us: Micros | None = None
+    for at_us, mark_office, mark_id in zip(run.marks.at_us, run.marks.offices, run.marks.marks, strict=True):
+        if mark_office != office_index:
             continue
-        if mark in STOPS and since is None:
-            since = at
-        elif mark in GOES_ON and since is not None:
-            yield since, at, "down"
-            since = None
-    if since is not None:
-        yield since, run.ended_us, "down"
+        if mark_id in STOPS and down_since_us is None:
+            down_since_us = at_us
+        elif mark_id in GOES_ON and down_since_us is not None:
+            yield down_since_us, at_us, "down"
+            down_since_us = None
+    if down_since_us is not None:
+        yield down_since_us, run.ended_us, "down"
 
 
-def _arrows(run: Messages, scale: Linear, placed: Frame) -> Iterator[Markup]:
-    """Three paths for each family: lines, heads, and crosses where messages were lost."""
-    by_family: dict[int, list[Arrow]] = {}
-    for at, sender, receiver, kind, took, fate in sent_inside(run):
-        arrow = _arrow(at, took, fate, placed.lanes[sender], placed.lanes[receiver], scale)
-        by_family.setdefault(family_of(run.kinds[kind]), []).append(arrow)
-    for place in sorted(by_family):
-        arrows, series = by_family[place], FAMILIES[place].series
+def _draw_arrows(run: Messages, scale: Linear, layout: Frame) -> Iterator[Markup]:
+    """Yield up to three paths for each family of messages: shafts, heads, and crosses for lost messages."""
+    arrows_by_family: dict[int, list[Arrow]] = {}
+    for sent_us, sender, receiver, kind, delay_us, fate in sent_inside(run):
+        arrow = _place_arrow(sent_us, delay_us, fate, layout.lanes[sender], layout.lanes[receiver], scale)
+        arrows_by_family.setdefault(family_of(run.kinds[kind]), []).append(arrow)
+
+    for family_index in sorted(arrows_by_family):
+        arrows = arrows_by_family[family_index]
+        series = FAMILIES[family_index].series
         yield element("path", d=lines(arrows), class_=f"thin s{series}")
         yield element("path", d=heads(arrows), class_=f"fill s{series}")
         if any(arrow.is_lost for arrow in arrows):
             yield element("path", d=losses(arrows), class_=f"stroked s{series}")
 
 
-def _arrow(at: Micros, took: Micros, fate: int, start: float, stop: float, scale: Linear) -> Arrow:
-    """From lane to lane; one that was lost ends on its way, one that leaves the window at its edge."""
-    here = scale.at(at)
+def _place_arrow(
+    sent_us: Micros, delay_us: Micros, fate: int, sender_y: float, receiver_y: float, scale: Linear
+) -> Arrow:
+    """Place an arrow between two lanes. It stops short if the message was lost in transit or leaves the window."""
+    sent_x = scale.at(sent_us)
     if fate == LOST_AT_ONCE:
-        return Arrow(here, start, min(here + 4, scale.stop), start + (stop - start) / 4, is_lost=True)
-    # How far it had come when the line was cut is not known: it is drawn half-way.
-    end = (start + stop) / 2 if fate == LOST_UNDER_WAY else stop
-    there = at + took
-    if there <= scale.high:
-        return Arrow(here, start, scale.at(there), end, is_lost=fate != ARRIVED)
-    part = (scale.high - at) / took
-    return Arrow(here, start, scale.stop, start + (end - start) * part, leaves=True)
+        stub_y = sender_y + (receiver_y - sender_y) / 4
+        return Arrow(sent_x, sender_y, min(sent_x + 4, scale.stop), stub_y, is_lost=True)
+
+    # It is not known how far the message had travelled when the link was cut, so it is drawn half-way.
+    end_y = (sender_y + receiver_y) / 2 if fate == LOST_UNDER_WAY else receiver_y
+    end_us = sent_us + delay_us
+    if end_us <= scale.high:
+        return Arrow(sent_x, sender_y, scale.at(end_us), end_y, is_lost=fate != ARRIVED)
+
+    visible_share = (scale.high - sent_us) / delay_us
+    return Arrow(sent_x, sender_y, scale.stop, sender_y + (end_y - sender_y) * visible_share, leaves=True)
 
 
-def _marks(run: Messages, scale: Linear, placed: Frame) -> Iterator[Markup]:
-    places: dict[str, list[XY]] = {}
-    for at, office, mark, _ in marks_inside(run):
-        places.setdefault(mark, []).append((scale.at(at), placed.lanes[office]))
-    for kind in MARKS:
-        if kind.id in places:
-            path = shapes(places[kind.id], SHAPES[kind.shape])
-            yield element("path", d=path, class_=class_of(kind.shape, f"s{kind.series}"))
+def _draw_marks(run: Messages, scale: Linear, layout: Frame) -> Iterator[Markup]:
+    points_by_mark: dict[str, list[XY]] = {}
+    for at_us, office, mark_id, _ in marks_inside(run):
+        points_by_mark.setdefault(mark_id, []).append((scale.at(at_us), layout.lanes[office]))
+
+    for mark in MARKS:
+        if mark.id in points_by_mark:
+            path = shapes(points_by_mark[mark.id], SHAPES[mark.shape])
+            yield element("path", d=path, class_=class_of(mark.shape, f"s{mark.series}"))
 
 
-def _legend(run: Messages, words: Localizer) -> list[tuple[Sample, str]]:
-    """Families and marks that the window shows."""
-    families = {family_of(run.kinds[kind]) for _, _, _, kind, *_ in sent_inside(run)}
-    marks = {mark for _, _, mark, _ in marks_inside(run)}
-    shown: list[tuple[Sample, str]] = [
-        (line_sample(f"line s{family.series}"), words.say(family.key))
-        for place, family in enumerate(FAMILIES)
-        if place in families
+def _list_legend_entries(run: Messages, words: Localizer) -> list[tuple[Sample, str]]:
+    """List the message families and the marks that occur in the first window."""
+    family_indices = {family_of(run.kinds[kind]) for _, _, _, kind, *_ in sent_inside(run)}
+    mark_ids = {mark_id for _, _, mark_id, _ in marks_inside(run)}
+
+    entries: list[tuple[Sample, str]] = []
+    for index, family in enumerate(FAMILIES):
+        if index in family_indices:
+            entries.append((line_sample(f"line s{family.series}"), words.say(family.key)))
+    entries += [
+        (shape_sample(mark.shape, f"s{mark.series}"), words.say(mark.name)) for mark in MARKS if mark.id in mark_ids
     ]
-    shown += [(shape_sample(mark.shape, f"s{mark.series}"), words.say(mark.name)) for mark in MARKS if mark.id in marks]
-    return shown
+    return entries

@@ -1,7 +1,8 @@
-"""The JSON that `page/assets/space_time.js` reads, safe to embed in HTML.
+"""Encodes a run's messages and events as JSON for `page/assets/space_time.js`, which draws the space-time diagram.
 
-Delta-encoded columns keep it small: 25,000 events take about 0.5 MB. Every text passes `escape_controls`, and `<`, `>` and
-`&` are escaped, so that no name can close the script element.
+Times are delta-encoded to keep it small: 25,000 events take about 0.5 MB. The JSON is safe to embed in HTML: every text
+passes `escape_controls`, and `<`, `>` and `&` are escaped, so that no name can close the script element.
+
 Source: HTML, section 4.12.1.3, restrictions for contents of script elements.
 """
 
@@ -22,44 +23,19 @@ _ESCAPES = {ord("<"): "\\u003c", ord(">"): "\\u003e", ord("&"): "\\u0026"}
 
 
 def space_time_data(run: Messages, words: Localizer) -> Markup:
-    """The data as JSON. Times are whole microseconds; moments are differences, each from the one before.
-
-    `messages` are moment, ((kind * n + sender) * n + receiver) * 4 + fate, time under way, one after the other, for n
-    offices; `events` are moment, office, mark, facts.
-    """
-    offices = len(run.offices)
-    table = run.messages
-    whos = (
-        ((kind * offices + sender) * offices + receiver) * len(FATES) + fate
-        for sender, receiver, kind, fate in zip(table.senders, table.receivers, table.kinds, table.fates, strict=True)
-    )
-    place_of = {mark.id: place for place, mark in enumerate(MARKS)}
-    placed = frame(run, head_height(run))
+    """Encode the diagram's data, layout and labels. Times are in microseconds."""
+    mark_indices = {mark.id: index for index, mark in enumerate(MARKS)}
+    layout = frame(run, head_height(run))
     document = {
         "figure": ID,
         "offices": [escape_controls(office) for office in run.offices],
         "kinds": [[escape_controls(kind), family_of(kind)] for kind in run.kinds],
         "families": [[f"s{family.series}", words.say(family.key)] for family in FAMILIES],
-        "marks": [
-            [
-                SHAPES[mark.shape],
-                class_of(mark.shape, f"s{mark.series}"),
-                words.say(mark.name),
-                words.say(mark.tells, **{fact: f"{{{place}}}" for place, fact in enumerate(mark.facts)}),
-            ]
-            for mark in MARKS
-        ],
-        "stops": [place_of[mark] for mark in STOPS],
-        "goesOn": sorted(place_of[mark] for mark in GOES_ON),
-        "messages": [
-            value for row in zip(_differences(table.at_us), whos, table.took_us, strict=True) for value in row
-        ],
-        "events": [
-            [at, office, place_of[mark], *_facts(mark, says, words)]
-            for at, office, mark, says in zip(
-                _differences(run.marks.at_us), run.marks.offices, run.marks.marks, run.marks.says, strict=True
-            )
-        ],
+        "marks": _encode_mark_kinds(words),
+        "stops": [mark_indices[mark_id] for mark_id in STOPS],
+        "goesOn": sorted(mark_indices[mark_id] for mark_id in GOES_ON),
+        "messages": _encode_messages(run),
+        "events": _encode_events(run, mark_indices, words),
         "bands": [[escape_controls(band.fault), band.since_us, band.until_us] for band in run.bands],
         "failure": run.start_us if run.start_check else None,
         "since": run.since_us,
@@ -69,30 +45,63 @@ def space_time_data(run: Messages, words: Localizer) -> Markup:
         "line": LINE,
         "axis": AXIS,
         "tick": TICK,
-        "left": placed.panel.left,
-        "right": placed.panel.right,
-        "top": placed.panel.top,
-        "bottom": placed.panel.bottom,
+        "left": layout.panel.left,
+        "right": layout.panel.right,
+        "top": layout.panel.top,
+        "bottom": layout.panel.bottom,
         "fates": [words.say(key) if key == FATES[LOST_AT_ONCE] else words.say(key, at="{0}") for key in FATES],
-        "words": _words(words),
+        "words": _localize_controls(words),
     }
     return Markup(json.encode(document).decode().translate(_ESCAPES))  # noqa: S704 - no markup is left in it
 
 
-def _facts(mark: str, says: tuple[str, ...], words: Localizer) -> list[str]:
-    """The facts of an event as the page says them."""
+def _encode_mark_kinds(words: Localizer) -> list[list[str]]:
+    """Encode each kind of mark as [shape, CSS class, name, sentence with numbered placeholders]."""
+    rows = []
+    for mark in MARKS:
+        css_class = class_of(mark.shape, f"s{mark.series}")
+        placeholders = {fact: f"{{{index}}}" for index, fact in enumerate(mark.facts)}
+        rows.append([SHAPES[mark.shape], css_class, words.say(mark.name), words.say(mark.tells, **placeholders)])
+    return rows
+
+
+def _encode_messages(run: Messages) -> list[int]:
+    """Encode each message as three numbers of a flat list: time since the previous one, packed fields, and delay."""
+    office_count = len(run.offices)
+    table = run.messages
+    time_deltas = _delta_encode(table.at_us)
+    rows = zip(time_deltas, table.senders, table.receivers, table.kinds, table.fates, table.took_us, strict=True)
+
+    values: list[int] = []
+    for delta_us, sender, receiver, kind, fate, delay_us in rows:
+        packed_fields = ((kind * office_count + sender) * office_count + receiver) * len(FATES) + fate
+        values += (delta_us, packed_fields, delay_us)
+    return values
+
+
+def _encode_events(run: Messages, mark_indices: dict[str, int], words: Localizer) -> list[list[int | str]]:
+    """Encode each event as [time since the previous one, office, kind of mark, *details]."""
+    marks = run.marks
+    rows = zip(_delta_encode(marks.at_us), marks.offices, marks.marks, marks.says, strict=True)
     return [
-        escape_controls(words.word("verb", fact) if name == "verb" else fact)
-        for name, fact in zip(MARK_BY_ID[mark].facts, says, strict=True)
+        [delta_us, office, mark_indices[mark_id], *_localize_details(mark_id, details, words)]
+        for delta_us, office, mark_id, details in rows
     ]
 
 
-def _differences(moments: tuple[int, ...]) -> list[int]:
-    return [*moments[:1], *(after - before for before, after in pairwise(moments))]
+def _localize_details(mark_id: str, details: tuple[str, ...], words: Localizer) -> list[str]:
+    return [
+        escape_controls(words.word("verb", detail) if name == "verb" else detail)
+        for name, detail in zip(MARK_BY_ID[mark_id].facts, details, strict=True)
+    ]
 
 
-def _words(words: Localizer) -> dict[str, str]:
-    """The labels of the controls. The script fills in the placeholders."""
+def _delta_encode(times_us: tuple[int, ...]) -> list[int]:
+    return [*times_us[:1], *(later - earlier for earlier, later in pairwise(times_us))]
+
+
+def _localize_controls(words: Localizer) -> dict[str, str]:
+    """Return the labels of the diagram's controls. The script fills in the placeholders."""
     return {
         "earlier": words.say("charts.control_earlier"),
         "later": words.say("charts.control_later"),

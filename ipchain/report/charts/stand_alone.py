@@ -1,6 +1,7 @@
-"""Makes a drawing of a page into an SVG file, with its title, its note and the notice that it is simulated.
+"""Exports a chart of a report page as a standalone SVG file, with its title, its note and the "simulated" notice.
 
-Word processors and drawing programs know neither variables of CSS nor baselines, so each element gets plain attributes.
+Word processors and drawing programs support neither CSS variables nor `dominant-baseline`, so the styles of each
+element are inlined as plain attributes.
 """
 
 import re
@@ -15,65 +16,78 @@ from ipchain.errors import InvariantViolation
 from ipchain.report.charts.svg import element, rect, text, wrapped
 
 _MARGIN: Final = 12
-_LINE: Final = 17
-_NARROWEST: Final = 420
-_BASELINES: Final = {"central": "0.35em", "hanging": "0.8em"}
+_LINE_HEIGHT: Final = 17
+_MIN_WIDTH: Final = 420
+_BASELINE_SHIFTS: Final = {"central": "0.35em", "hanging": "0.8em"}
 _DRAWING: Final = re.compile(r'<svg[^>]* viewBox="0 0 (\S+) ([^"]+)"[^>]*>(.*)</svg>', re.DOTALL)
 _ELEMENT: Final = re.compile(r"<(text|path|rect|circle|line)\b([^>]*?)(/?)>")
 
 
 def stand_alone(drawing: Markup, title: str, notes: Sequence[str]) -> bytes:
-    """The file in UTF-8, in the colours of paper."""
-    found = _DRAWING.fullmatch(drawing)
-    if found is None:
+    """Return the SVG file in UTF-8 and in print colours, with the title above the drawing and the notes below it."""
+    match = _DRAWING.fullmatch(drawing)
+    if match is None:
         raise InvariantViolation("report.is-a-drawing", title=title)
-    width = max(float(found[1]), _NARROWEST)
-    above, below = wrapped(title, width), [part for note in notes for part in wrapped(note, width)]
-    top = 2 * _MARGIN + _LINE * len(above)
-    bottom = top + float(found[2])
-    size = width + 2 * _MARGIN, bottom + _LINE * len(below) + _MARGIN
-    whole = element(
+    drawing_width, drawing_height, content = match.groups()
+
+    text_width = max(float(drawing_width), _MIN_WIDTH)
+    title_lines = wrapped(title, text_width)
+    note_lines = [line for note in notes for line in wrapped(note, text_width)]
+    top = 2 * _MARGIN + _LINE_HEIGHT * len(title_lines)
+    bottom = top + float(drawing_height)
+    width = text_width + 2 * _MARGIN
+    height = bottom + _LINE_HEIGHT * len(note_lines) + _MARGIN
+
+    svg = element(
         "svg",
-        rect(0, 0, *size, "ground"),
-        *(text(_MARGIN, _MARGIN + _LINE * (n + 0.5), words, "name") for n, words in enumerate(above)),
-        element("g", Markup(found[3]), transform=f"translate({_MARGIN} {top})"),  # noqa: S704 - part of Markup
-        *(text(_MARGIN, bottom + _LINE * (n + 0.5), words, "quiet") for n, words in enumerate(below)),
+        rect(0, 0, width, height, "ground"),
+        *_draw_text_lines(title_lines, _MARGIN, "name"),
+        element("g", Markup(content), transform=f"translate({_MARGIN} {top})"),  # noqa: S704 - part of Markup
+        *_draw_text_lines(note_lines, bottom, "quiet"),
         xmlns="http://www.w3.org/2000/svg",
-        viewBox=f"0 0 {size[0]:.0f} {size[1]:.0f}",
-        width=round(size[0]),
-        height=round(size[1]),
+        viewBox=f"0 0 {width:.0f} {height:.0f}",
+        width=round(width),
+        height=round(height),
         font_family="Segoe UI, Noto Sans, Arial, sans-serif",
         font_size=12,
     )
-    return f'<?xml version="1.0" encoding="UTF-8"?>\n{_ELEMENT.sub(_styled, whole)}\n'.encode()
+    return f'<?xml version="1.0" encoding="UTF-8"?>\n{_ELEMENT.sub(_inline_styles, svg)}\n'.encode()
 
 
-def _styled(found: re.Match[str]) -> str:
-    tag, attributes, end = found.groups()
-    classes = re.search(r'class="([^"]*)"', attributes)
-    for baseline, shift in _BASELINES.items():
+def _draw_text_lines(lines: Sequence[str], top: float, class_: str) -> list[Markup]:
+    return [text(_MARGIN, top + _LINE_HEIGHT * (index + 0.5), line, class_) for index, line in enumerate(lines)]
+
+
+def _inline_styles(opening_tag: re.Match[str]) -> str:
+    """Rewrite an opening tag with its styles as attributes, and with a vertical shift instead of its baseline."""
+    tag, attributes, closing_slash = opening_tag.groups()
+    class_match = re.search(r'class="([^"]*)"', attributes)
+    classes = class_match[1] if class_match else ""
+    for baseline, shift in _BASELINE_SHIFTS.items():
         attributes = attributes.replace(f'dominant-baseline="{baseline}"', f'dy="{shift}"')
-    return f"<{tag}{attributes}{_attributes(tag, classes[1] if classes else '')}{end}>"
+    return f"<{tag}{attributes}{_format_style_attributes(tag, classes)}{closing_slash}>"
 
 
 @cache
-def _attributes(tag: str, classes: str) -> str:
+def _format_style_attributes(tag: str, classes: str) -> str:
+    """Format the fill, stroke and font weight that `style.css` gives such an element as SVG attributes."""
     style: dict[str, str] = {}
     for selector in ("", tag, *(f".{name}" for name in classes.split())):
-        style |= _rules().get(selector, {})
+        style |= _read_css_rules().get(selector, {})
 
-    def resolved(value: str) -> str:
-        return re.sub(r"var\((.*?)\)", lambda variable: resolved(style.get(variable[1], "none")), value)
+    def resolve_variables(value: str) -> str:
+        return re.sub(r"var\((.*?)\)", lambda variable: resolve_variables(style.get(variable[1], "none")), value)
 
-    drawn = (name for name in style if name.startswith(("fill", "stroke", "font-weight")))
-    return "".join(f' {name}="{resolved(style[name])}"' for name in drawn)
+    properties = (name for name in style if name.startswith(("fill", "stroke", "font-weight")))
+    return "".join(f' {name}="{resolve_variables(style[name])}"' for name in properties)
 
 
 @cache
-def _rules() -> Mapping[str, Mapping[str, str]]:
-    """What `style.css` declares for drawings on paper, by the selector after `.drawing`."""
+def _read_css_rules() -> Mapping[str, Mapping[str, str]]:
+    """Read the declarations of `style.css`, without its media queries, keyed by the selector after `.drawing`."""
     css = files("ipchain.report.charts").joinpath("style.css").read_text(encoding="utf-8")
     css = re.sub(r"/\*.*?\*/|@media[^{]*\{(?:[^{}]*\{[^{}]*\})*\s*\}", "", css, flags=re.DOTALL)
+
     rules: dict[str, dict[str, str]] = {}
     for selectors, body in re.findall(r"([^{}]+)\{([^{}]*)\}", css):
         for selector in re.findall(r"(?:^|,)\s*\.drawing ?([^,\s]*)", selectors):

@@ -1,9 +1,9 @@
 """Writes SVG elements and paths, and estimates text widths. All escaping for charts happens here.
 
 Numbers have at most one decimal, so equal data give equal bytes. Paths are relative and in whole tenths, so rounding
-errors do not add up. The page's policy forbids `style` attributes; colours come from classes in `style.css`.
+errors do not add up. The page's security policy forbids `style` attributes; colours come from classes in `style.css`.
 
-Drawings are 640 units wide. Letters are 12 units high on a wide page and 18 on a phone, so every text must fit at 18. A
+Drawings are 640 units wide. The font size is 12 units on a wide page and 18 on a phone, so every text must fit at 18. A
 test compares these sizes with `style.css`. Width estimates need no font and err on the wide side.
 
 Source: SVG 2, sections 9.3 (paths) and 5.8 (title and desc).
@@ -19,47 +19,48 @@ from markupsafe import Markup, escape
 from ipchain.sentences.visible_text import escape_controls
 
 DESKTOP: Final = 12.0
-"""Height of letters on a wide page, in units of the drawing."""
+"""The font size on a wide page, in units of the drawing."""
 
 PHONE: Final = 18.0
-"""Height of letters on a phone."""
+"""The font size on a phone."""
 
-_WIDE: Final = frozenset("WF")
+_WIDE_CHARACTER_CLASSES: Final = frozenset("WF")
 _NARROW_LETTERS: Final = frozenset("iljtfrI.,:;'|!()[] -1")
 
 
-def width_of(words: str, size: float = PHONE) -> float:
-    """Estimated width in units of the drawing."""
-    return size * sum(_em(letter) for letter in words)
+def width_of(label: str, size: float = PHONE) -> float:
+    """Estimate the width of a text at this font size, in units of the drawing."""
+    return size * sum(_estimate_em_width(letter) for letter in label)
 
 
-def fitted(words: str, room: float, size: float = PHONE) -> str:
-    """The text, or as much of it as fits with an ellipsis; empty when not even one letter does."""
-    if width_of(words, size) <= room:
-        return words
-    for length in range(len(words) - 1, 0, -1):
-        cut = words[:length].rstrip() + "…"
-        if width_of(cut, size) <= room:
-            return cut
+def fitted(label: str, max_width: float, size: float = PHONE) -> str:
+    """Shorten a text with an ellipsis until it fits. Return an empty string if not even one letter does."""
+    if width_of(label, size) <= max_width:
+        return label
+    for length in range(len(label) - 1, 0, -1):
+        shortened = label[:length].rstrip() + "…"
+        if width_of(shortened, size) <= max_width:
+            return shortened
     return ""
 
 
-def wrapped(words: str, room: float, size: float = DESKTOP) -> list[str]:
-    """The text in lines that fit. A line ends after a word, or within one that is too long or Chinese."""
-    lines, used = [""], 0.0
-    for word in re.findall(r" ?(?:[!-\u2e7f]{1,24}|[^ ])", words):
-        wide = width_of(word, size)
-        if lines[-1] and used + wide > room:
+def wrapped(paragraph: str, max_width: float, size: float = DESKTOP) -> list[str]:
+    """Break a text into lines that fit. Lines break between words, and also within long words and Chinese text."""
+    lines = [""]
+    line_width = 0.0
+    for word in re.findall(r" ?(?:[!-\u2e7f]{1,24}|[^ ])", paragraph):
+        word_width = width_of(word, size)
+        if lines[-1] and line_width + word_width > max_width:
             lines.append("")
-            used = 0
+            line_width = 0
         lines[-1] += word
-        used += wide
+        line_width += word_width
     return [line.strip() for line in lines]
 
 
-def _em(letter: str) -> float:
-    """Width in parts of the height; measured on common sans-serif faces and rounded up."""
-    if unicodedata.east_asian_width(letter) in _WIDE:
+def _estimate_em_width(letter: str) -> float:
+    """Return a letter's width as a share of the font size, measured on common sans-serif faces and rounded up."""
+    if unicodedata.east_asian_width(letter) in _WIDE_CHARACTER_CLASSES:
         return 1.0
     if letter in _NARROW_LETTERS:
         return 0.4
@@ -69,24 +70,24 @@ def _em(letter: str) -> float:
 
 
 XY = tuple[float, float]
-"""A place in the drawing, in its own units, from the upper left."""
+"""A point in units of the drawing, measured from its upper left corner."""
 
 EMPTY: Final = Markup("")
 
-_MARGIN: Final = 8
-"""Below everything, so that a legend does not touch the text that follows."""
+_BOTTOM_MARGIN: Final = 8
+"""Keeps a legend from touching the text that follows the drawing."""
 
 
 def element(tag: str, *content: Markup, **attributes: str | float | None) -> Markup:
-    """One element. `class_` is written `class`, `stroke_width` `stroke-width`; attributes of None are left out."""
-    written = "".join(
-        f' {name.rstrip("_").replace("_", "-")}="{_value(value)}"'
+    """Build one SVG element. `class_` is written as `class`, `stroke_width` as `stroke-width`; None is left out."""
+    attribute_text = "".join(
+        f' {name.rstrip("_").replace("_", "-")}="{_format_attribute_value(value)}"'
         for name, value in attributes.items()
         if value is not None
     )
     inner = EMPTY.join(content)
-    # Both parts are escaped already: the values by `_value`, the content because it is Markup.
-    return Markup(f"<{tag}{written}>{inner}</{tag}>" if inner else f"<{tag}{written}/>")  # noqa: S704
+    # Both parts are escaped already: the values by `_format_attribute_value`, the content because it is Markup.
+    return Markup(f"<{tag}{attribute_text}>{inner}</{tag}>" if inner else f"<{tag}{attribute_text}/>")  # noqa: S704
 
 
 Anchor = Literal["start", "middle", "end"]
@@ -96,11 +97,11 @@ Sits = Literal["on", "at", "under"]
 _BASELINES: Final[dict[Sits, str | None]] = {"on": None, "at": "central", "under": "hanging"}
 
 
-def text(x: float, y: float, words: str, class_: str = "", anchor: Anchor = "start", sits: Sits = "at") -> Markup:
-    """One line of text. Controls and direction marks are made visible."""
+def text(x: float, y: float, label: str, class_: str = "", anchor: Anchor = "start", sits: Sits = "at") -> Markup:
+    """Draw one line of text. Control characters and direction marks are made visible."""
     return element(
         "text",
-        escape(escape_controls(words)),
+        escape(escape_controls(label)),
         x=x,
         y=y,
         class_=class_ or None,
@@ -110,28 +111,29 @@ def text(x: float, y: float, words: str, class_: str = "", anchor: Anchor = "sta
 
 
 def line(x1: float, y1: float, x2: float, y2: float, class_: str) -> Markup:
-    """A straight line."""
+    """Draw a straight line."""
     return element("path", d=f"M{number(x1)} {number(y1)}L{number(x2)} {number(y2)}", class_=class_)
 
 
 def rect(x: float, y: float, width: float, height: float, class_: str) -> Markup:
-    """A rectangle, at least a tenth wide and high so that it stays visible."""
+    """Draw a rectangle, at least 0.1 units wide and high so that it stays visible."""
     return element("rect", x=x, y=y, width=max(width, 0.1), height=max(height, 0.1), class_=class_)
 
 
 def group(content: Iterable[Markup], class_: str | None = None) -> Markup:
-    """Elements that belong together."""
+    """Wrap elements in an SVG group."""
     return element("g", *content, class_=class_)
 
 
 def drawing(id_: str, title: str, description: str, size: tuple[int, float], *content: Markup) -> Markup:
-    """The whole drawing: scales with the width of its place, and is read as one picture with a title and a text."""
-    width, height = size[0], size[1] + _MARGIN
-    named, described = f"{id_}-drawing-title", f"{id_}-drawing-text"
+    """Build the root `svg` element. It scales with its container; screen readers get its title and description."""
+    width, height = size[0], size[1] + _BOTTOM_MARGIN
+    title_id = f"{id_}-drawing-title"
+    description_id = f"{id_}-drawing-text"
     return element(
         "svg",
-        element("title", escape(escape_controls(title)), id=named),
-        element("desc", escape(escape_controls(description)), id=described),
+        element("title", escape(escape_controls(title)), id=title_id),
+        element("desc", escape(escape_controls(description)), id=description_id),
         *content,
         xmlns="http://www.w3.org/2000/svg",
         viewBox=f"0 0 {width} {number(height)}",
@@ -139,73 +141,82 @@ def drawing(id_: str, title: str, description: str, size: tuple[int, float], *co
         height=height,
         class_="drawing",
         role="img",
-        aria_labelledby=named,
-        aria_describedby=described,
+        aria_labelledby=title_id,
+        aria_describedby=description_id,
     )
 
 
 def number(value: float) -> str:
-    """A number with one decimal at most: `12`, `0.5`, `-3.2`."""
-    return _short(_tenths(value))
+    """Format a number with at most one decimal: `12`, `0.5`, `-3.2`."""
+    return _format_tenths(_to_tenths(value))
 
 
 def broken_line(points: Sequence[XY]) -> str:
-    """The path through all points."""
-    return _path(points, lambda dx, dy: f"l{_pair(dx, dy)}" if dx or dy else "")
+    """Build a path of straight segments through all points."""
+    return _build_relative_path(points, lambda dx, dy: f"l{_format_pair(dx, dy)}" if dx or dy else "")
 
 
 def steps(points: Sequence[XY]) -> str:
-    """The path that stays level until the next point and then goes straight up or down."""
-    return _path(points, lambda dx, dy: (f"h{_short(dx)}" if dx else "") + (f"v{_short(dy)}" if dy else ""))
+    """Build a staircase path: horizontal as far as the next point, then vertical."""
+
+    def format_step(dx: int, dy: int) -> str:
+        horizontal = f"h{_format_tenths(dx)}" if dx else ""
+        vertical = f"v{_format_tenths(dy)}" if dy else ""
+        return horizontal + vertical
+
+    return _build_relative_path(points, format_step)
 
 
 def dots(points: Sequence[XY]) -> str:
-    """A path of no length at each point: a stroke with round ends draws it as a dot. One element for thousands."""
-    return _path(points, lambda dx, dy: f"m{_pair(dx, dy)}h0", first="h0")
+    """Build a path with a zero-length segment at each point, which a round line cap draws as a dot.
+
+    Thousands of dots thus need only one element.
+    """
+    return _build_relative_path(points, lambda dx, dy: f"m{_format_pair(dx, dy)}h0", first_segment="h0")
 
 
 def shapes(points: Sequence[XY], shape: str) -> str:
-    """A path with the same shape, given relative to its centre and ending there, at each point."""
-    return "".join(f"M{_pair(_tenths(x), _tenths(y))}{shape}" for x, y in points)
+    """Build a path that repeats a shape at each point. `shape` is relative to its centre and ends there."""
+    return "".join(f"M{_format_pair(_to_tenths(x), _to_tenths(y))}{shape}" for x, y in points)
 
 
 def closed(path: str, last_x: float, first_x: float, base: float) -> str:
-    """The path as an area down to the base line."""
+    """Close a path down to the baseline at y = `base`, so that the area under it can be filled."""
     return f"{path}L{number(last_x)} {number(base)}H{number(first_x)}Z"
 
 
-class _Piece(Protocol):
-    """One piece of a path, from differences in tenths."""
+class _SegmentFormatter(Protocol):
+    """Formats one segment of a path from its offsets, which are in tenths of a unit."""
 
     def __call__(self, dx: int, dy: int, /) -> str: ...
 
 
-def _path(points: Sequence[XY], piece: _Piece, first: str = "") -> str:
+def _build_relative_path(points: Sequence[XY], format_segment: _SegmentFormatter, first_segment: str = "") -> str:
     if not points:
         return ""
-    at_x, at_y = _tenths(points[0][0]), _tenths(points[0][1])
-    pieces = [f"M{_pair(at_x, at_y)}{first}"]
+    current_x, current_y = _to_tenths(points[0][0]), _to_tenths(points[0][1])
+    segments = [f"M{_format_pair(current_x, current_y)}{first_segment}"]
     for x, y in points[1:]:
-        next_x, next_y = _tenths(x), _tenths(y)
-        pieces.append(piece(next_x - at_x, next_y - at_y))
-        at_x, at_y = next_x, next_y
-    return "".join(pieces)
+        next_x, next_y = _to_tenths(x), _to_tenths(y)
+        segments.append(format_segment(next_x - current_x, next_y - current_y))
+        current_x, current_y = next_x, next_y
+    return "".join(segments)
 
 
-def _pair(x: int, y: int) -> str:
-    """Two numbers; a minus sign separates as well as a space."""
-    return f"{_short(x)}{'' if y < 0 else ' '}{_short(y)}"
+def _format_pair(x: int, y: int) -> str:
+    """Format two coordinates. A minus sign separates them as well as a space does."""
+    return f"{_format_tenths(x)}{'' if y < 0 else ' '}{_format_tenths(y)}"
 
 
-def _tenths(value: float) -> int:
+def _to_tenths(value: float) -> int:
     return round(value * 10)
 
 
-def _short(tenths: int) -> str:
-    whole, rest = divmod(abs(tenths), 10)
-    digits = f"{whole}.{rest}" if rest else f"{whole}"
+def _format_tenths(tenths: int) -> str:
+    integer_part, decimal = divmod(abs(tenths), 10)
+    digits = f"{integer_part}.{decimal}" if decimal else f"{integer_part}"
     return f"-{digits}" if tenths < 0 else digits
 
 
-def _value(value: str | float) -> str:
+def _format_attribute_value(value: str | float) -> str:
     return escape(escape_controls(value)) if isinstance(value, str) else number(value)

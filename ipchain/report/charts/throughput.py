@@ -1,6 +1,6 @@
-"""Requests per second over the run, and how many waited: two panels over one axis of time.
+"""Draws the throughput chart of a run: requests per second, and below them the backlog, over one time axis.
 
-Not here: the counts (`ipchain.report.data.throughput`).
+`ipchain.report.data.throughput` counts the requests in each time slot.
 """
 
 from collections.abc import Sequence
@@ -31,61 +31,77 @@ from ipchain.report.data.throughput import Throughput
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
+_Series = tuple[Sequence[int], str, str]
+"""One line of the chart: its request count in each time slot, its CSS class, and the sentence key of its name."""
 
-def throughput_over_time(flow: Throughput, words: Localizer) -> Figure:
-    """Due, submitted, final and refused per second, and the backlog."""
+
+def throughput_over_time(throughput: Throughput, words: Localizer) -> Figure:
+    """Draw the rates of due, submitted, final and refused requests, and the backlog."""
     title = words.say("charts.throughput_title")
-    finding = _finding(flow, words)
-    lines = _lines(flow)
+    finding = _describe_throughput(throughput, words)
+    series = _list_series(throughput)
     note = words.sentences(
-        words.say("charts.throughput_slots", length=words.length(flow.slot_us)),
-        words.say("charts.throughput_as_due") if flow.slots.submitted == flow.slots.due else "",
-        words.say("charts.throughput_none_refused") if not flow.refused else "",
-        phrases.faults(words, flow.bands),
+        words.say("charts.throughput_slots", length=words.length(throughput.slot_us)),
+        words.say("charts.throughput_as_due") if throughput.slots.submitted == throughput.slots.due else "",
+        words.say("charts.throughput_none_refused") if not throughput.refused else "",
+        phrases.faults(words, throughput.bands),
     )
-    svg = drawing("throughput-rates", title, finding, *_panels(flow, lines, words))
-    return Figure("throughput-rates", title, finding, svg, _table(flow, words), note)
+    svg = drawing("throughput-rates", title, finding, *_draw_panels(throughput, series, words))
+    return Figure("throughput-rates", title, finding, svg, _build_table(throughput, words), note)
 
 
-def _lines(flow: Throughput) -> list[tuple[Sequence[int], str, str]]:
-    """Counts by slot with their class and name; submitted where it differs from due, refused where any was."""
-    slots = flow.slots
-    same = slots.submitted == slots.due
-    lines: list[tuple[Sequence[int], str, str]] = [
-        (slots.due, "s1", "charts.due_and_submitted" if same else "charts.due"),
-    ]
-    if not same:
-        lines.append((slots.submitted, "s2", "charts.submitted"))
-    lines.append((slots.final, "s0", "charts.fate_final"))
-    if flow.refused:
-        lines.append((slots.refused, "s7", "charts.fate_refused"))
-    return lines
-
-
-def _finding(flow: Throughput, words: Localizer) -> str:
-    if not flow.due:
-        return words.say("charts.throughput_nothing")
-    rate = words.number(Fraction(flow.final * SECOND, max(1, flow.ended_us)))
-    said = words.say(
-        "charts.throughput_finding", final=flow.final, requests=phrases.requests(words, flow.due), rate=rate
-    )
-    if not flow.most_waiting:
-        return said
-    at = flow.most_waiting_at_us
-    during = [band for band in flow.bands if band.since_us <= at and (band.until_us is None or at <= band.until_us)]
-    waiting, when = phrases.requests(words, flow.most_waiting), words.time(at)
-    if during:
-        fault = phrases.short(max(during, key=lambda band: band.since_us).fault)
-        more = words.say("charts.throughput_backlog_fault", requests=waiting, at=when, fault=fault)
+def _list_series(throughput: Throughput) -> list[_Series]:
+    """List the lines to draw. Submitted requests get a line only if they differ from the due ones."""
+    slots = throughput.slots
+    series: list[_Series] = []
+    if slots.submitted == slots.due:
+        series.append((slots.due, "s1", "charts.due_and_submitted"))
     else:
-        more = words.say("charts.throughput_backlog", requests=waiting, at=when)
-    left = flow.waiting_at_end
-    end = words.say("charts.throughput_left", requests=phrases.requests(words, left)) if left else ""
-    return words.sentences(said, more, end)
+        series.append((slots.due, "s1", "charts.due"))
+        series.append((slots.submitted, "s2", "charts.submitted"))
+    series.append((slots.final, "s0", "charts.fate_final"))
+    if throughput.refused:
+        series.append((slots.refused, "s7", "charts.fate_refused"))
+    return series
 
 
-def _table(flow: Throughput, words: Localizer) -> Table:
-    head = (
+def _describe_throughput(throughput: Throughput, words: Localizer) -> str:
+    if not throughput.due:
+        return words.say("charts.throughput_nothing")
+
+    rate = words.number(Fraction(throughput.final * SECOND, max(1, throughput.ended_us)))
+    due_requests = phrases.requests(words, throughput.due)
+    finding = words.say("charts.throughput_finding", final=throughput.final, requests=due_requests, rate=rate)
+    if not throughput.most_waiting:
+        return finding
+
+    sentences = [finding, _describe_peak_backlog(throughput, words)]
+    if throughput.waiting_at_end:
+        unfinished_requests = phrases.requests(words, throughput.waiting_at_end)
+        sentences.append(words.say("charts.throughput_left", requests=unfinished_requests))
+    return words.sentences(*sentences)
+
+
+def _describe_peak_backlog(throughput: Throughput, words: Localizer) -> str:
+    """Say when the backlog peaked, and name the most recent of the faults that were active then."""
+    peak_us = throughput.most_waiting_at_us
+    active_bands = [
+        band
+        for band in throughput.bands
+        if band.since_us <= peak_us and (band.until_us is None or peak_us <= band.until_us)
+    ]
+    requests = phrases.requests(words, throughput.most_waiting)
+    peak_time = words.time(peak_us)
+    if not active_bands:
+        return words.say("charts.throughput_backlog", requests=requests, at=peak_time)
+
+    latest_band = max(active_bands, key=lambda band: band.since_us)
+    fault = phrases.short(latest_band.fault)
+    return words.say("charts.throughput_backlog_fault", requests=requests, at=peak_time, fault=fault)
+
+
+def _build_table(throughput: Throughput, words: Localizer) -> Table:
+    heading_keys = (
         "charts.from",
         "charts.due",
         "charts.submitted",
@@ -93,56 +109,71 @@ def _table(flow: Throughput, words: Localizer) -> Table:
         "charts.fate_refused",
         "charts.waiting_at_end",
     )
-    slots = flow.slots
-    columns = zip(slots.due, slots.submitted, slots.final, slots.refused, slots.waiting, strict=True)
-    return Table(
-        tuple(words.say(key) for key in head),
-        tuple(
-            (words.time(number * flow.slot_us), *(words.number(count) for count in counts))
-            for number, counts in enumerate(columns)
-        ),
-    )
+    headings = tuple(words.say(key) for key in heading_keys)
+
+    slots = throughput.slots
+    counts_by_slot = zip(slots.due, slots.submitted, slots.final, slots.refused, slots.waiting, strict=True)
+    rows = []
+    for slot, counts in enumerate(counts_by_slot):
+        start_time = words.time(slot * throughput.slot_us)
+        rows.append((start_time, *(words.number(count) for count in counts)))
+    return Table(headings, tuple(rows))
 
 
-def _panels(
-    flow: Throughput, lines: Sequence[tuple[Sequence[int], str, str]], words: Localizer
+def _draw_panels(
+    throughput: Throughput, series: Sequence[_Series], words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
-    scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, flow.ended_us)
-    names = band_names(flow.bands, scale, 0)
-    top = names.height + TITLE
-    rates = Panel(LEFT, WIDTH - RIGHT, top, top + 150)
-    backlog = Panel(LEFT, WIDTH - RIGHT, rates.bottom + TITLE + 10, rates.bottom + TITLE + 90)
-    per_second = counting_ticks(max(rate for counts, _, _ in lines for rate in _rates(flow, counts)) or 1, 4)
-    waiting = counting_ticks(max(1, *flow.slots.waiting), 2)
-    up = Linear(0, per_second[-1], rates.bottom, rates.top)
-    down = Linear(0, waiting[-1], backlog.bottom, backlog.top)
+    """Draw the rate panel above the backlog panel, and return their size and their SVG content."""
+    time_scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, throughput.ended_us)
+    fault_names = band_names(throughput.bands, time_scale, 0)
+    top = fault_names.height + TITLE
+    rate_panel = Panel(LEFT, WIDTH - RIGHT, top, top + 150)
+    backlog_panel = Panel(LEFT, WIDTH - RIGHT, rate_panel.bottom + TITLE + 10, rate_panel.bottom + TITLE + 90)
+
+    max_rate = max(rate for counts, _, _ in series for rate in _compute_rates(throughput, counts))
+    rate_ticks = counting_ticks(max_rate or 1, 4)
+    backlog_ticks = counting_ticks(max(1, *throughput.slots.waiting), 2)
+    rate_scale = Linear(0, rate_ticks[-1], rate_panel.bottom, rate_panel.top)
+    backlog_scale = Linear(0, backlog_ticks[-1], backlog_panel.bottom, backlog_panel.top)
+    rate_labels = [(tick, plain(tick)) for tick in rate_ticks]
+    backlog_labels = [(tick, plain(tick)) for tick in backlog_ticks]
     parts: list[Markup] = [
-        names.svg,
-        shading(flow.bands, scale, names.height, backlog.bottom),
-        axis_left(rates, up, [(value, plain(value)) for value in per_second], words.say("charts.per_second")),
-        axis_left(backlog, down, [(value, plain(value)) for value in waiting], words.say("charts.waiting")),
-        time_axis(backlog, scale, words.say("charts.time_of_run")),
+        fault_names.svg,
+        shading(throughput.bands, time_scale, fault_names.height, backlog_panel.bottom),
+        axis_left(rate_panel, rate_scale, rate_labels, words.say("charts.per_second")),
+        axis_left(backlog_panel, backlog_scale, backlog_labels, words.say("charts.waiting")),
+        time_axis(backlog_panel, time_scale, words.say("charts.time_of_run")),
     ]
-    entries: list[tuple[Sample, str]] = []
-    for counts, class_, key in lines:
-        path = steps(_corners(flow, _rates(flow, counts), scale, up))
-        parts.append(element("path", d=path, class_=f"line {class_}"))
-        entries.append((line_sample(f"line {class_}"), words.say(key)))
-    corners = _corners(flow, flow.slots.waiting, scale, down)
-    path = steps(corners)
-    parts.append(element("path", d=closed(path, scale.stop, corners[0][0], backlog.bottom), class_="area s6"))
-    parts.append(element("path", d=path, class_="outline s6"))
-    keys, height = legend(entries, backlog.bottom + AXIS + 4)
-    return (WIDTH, backlog.bottom + AXIS + 4 + height), group([*parts, keys])
+
+    legend_entries: list[tuple[Sample, str]] = []
+    for counts, class_, key in series:
+        rate_corners = _place_corners(throughput, _compute_rates(throughput, counts), time_scale, rate_scale)
+        parts.append(element("path", d=steps(rate_corners), class_=f"line {class_}"))
+        legend_entries.append((line_sample(f"line {class_}"), words.say(key)))
+
+    backlog_corners = _place_corners(throughput, throughput.slots.waiting, time_scale, backlog_scale)
+    backlog_outline = steps(backlog_corners)
+    backlog_area = closed(backlog_outline, time_scale.stop, backlog_corners[0][0], backlog_panel.bottom)
+    parts.append(element("path", d=backlog_area, class_="area s6"))
+    parts.append(element("path", d=backlog_outline, class_="outline s6"))
+
+    legend_top = backlog_panel.bottom + AXIS + 4
+    legend_svg, legend_height = legend(legend_entries, legend_top)
+    return (WIDTH, legend_top + legend_height), group([*parts, legend_svg])
 
 
-def _rates(flow: Throughput, counts: Sequence[int]) -> list[float]:
-    """Counts by slot as counts per second; the last slot may be shorter than the others."""
-    last = max(1, flow.ended_us - flow.slot_us * (len(counts) - 1))
-    lengths = [flow.slot_us] * (len(counts) - 1) + [last]
-    return [count * SECOND / length for count, length in zip(counts, lengths, strict=True)]
+def _compute_rates(throughput: Throughput, counts: Sequence[int]) -> list[float]:
+    """Convert counts per slot to counts per second. The last slot may be shorter than the others."""
+    full_slots = len(counts) - 1
+    last_slot_us = max(1, throughput.ended_us - throughput.slot_us * full_slots)
+    lengths_us = [throughput.slot_us] * full_slots + [last_slot_us]
+    return [count * SECOND / length_us for count, length_us in zip(counts, lengths_us, strict=True)]
 
 
-def _corners(flow: Throughput, values: Sequence[float], scale: Linear, up: Linear) -> list[XY]:
-    corners: list[XY] = [(scale.at(slot * flow.slot_us), up.at(value)) for slot, value in enumerate(values)]
-    return [*corners, (scale.stop, corners[-1][1])]
+def _place_corners(throughput: Throughput, values: Sequence[float], x_scale: Linear, y_scale: Linear) -> list[XY]:
+    """Return the corners of a step line: one at the start of each slot, and one at the right edge."""
+    corners: list[XY] = [
+        (x_scale.at(slot * throughput.slot_us), y_scale.at(value)) for slot, value in enumerate(values)
+    ]
+    _, last_y = corners[-1]
+    return [*corners, (x_scale.stop, last_y)]

@@ -1,6 +1,7 @@
-"""The axis of the bars, in per cent of its width: the clock of the run, or the legal calendar.
+"""Maps times to positions on the axis of a report's timeline bars, in per cent of the axis' width.
 
-Moments that lie close together are drawn wide, and a long wait is drawn short.
+The axis shows either the run's clock or the legal calendar. It is not linear: moments that lie close together are
+spread out, and long waits are compressed. A moment (`When`) is a pair of a legal date and a simulated time.
 """
 
 from bisect import bisect_right
@@ -13,66 +14,99 @@ from ipchain.names import Micros
 from ipchain.report.charts.scale import time_ticks
 from ipchain.report.data.tracks import When
 
-_CLOSE_DAYS: Final = 3
-_WITHIN_A_DAY, _A_WAIT, _YEARS = 0.3, 1.75, 2.3
-"""Widths on the calendar, where a day among close days has 1."""
+_MAX_CLOSE_DAYS: Final = 3
+"""Dates up to this many days apart are drawn to scale."""
 
-_LEAST, _LONG, _SHORTENED = 0.03, 0.4, 0.3
-"""Shares of the clock: the least between two moments, a long wait, and what is left of it."""
+# Widths on the calendar axis, where a day that is drawn to scale has the width 1.
+_SAME_DAY_WIDTH: Final = 0.3
+_WAIT_WIDTH: Final = 1.75
+_YEARS_WAIT_WIDTH: Final = 2.3
 
-_LAST: Final = 0.3
-"""The last stretch has room to say how things stand."""
+# Widths on the clock axis, as shares of the time of the last moment.
+_MIN_GAP_SHARE: Final = 0.03
+_LONG_WAIT_SHARE: Final = 0.4
+_COMPRESSED_WAIT_SHARE: Final = 0.3
+
+_MIN_LAST_GAP_SHARE: Final = 0.3
+"""The last gap needs room for the label of the final state."""
 
 
 class Axis:
-    """From the first of the moments to the last. `waits` are the stretches that are drawn short."""
+    """An axis from the first moment to the last.
+
+    `xs` holds the position of each of the `moments`, and `waits` the start and end positions of the compressed gaps.
+    """
 
     def __init__(self, moments: Iterable[When], *, is_calendar: bool) -> None:
         self._is_calendar = is_calendar
         self.moments = sorted(set(moments))
-        gaps = [self._gap(*pair) for pair in pairwise(self.moments)] or [(1.0, False)]
+
+        gaps = [self._measure_gap(start, end) for start, end in pairwise(self.moments)] or [(1.0, False)]
         widths = [width for width, _ in gaps]
-        widths[-1] = max(widths[-1], _LAST * sum(widths))
+        widths[-1] = max(widths[-1], _MIN_LAST_GAP_SHARE * sum(widths))
+
         edges = list(accumulate(widths, initial=0.0))
         self.xs = [round(100 * edge / edges[-1], 2) for edge in edges]
-        self.waits = [pair for pair, (_, is_long) in zip(pairwise(self.xs), gaps, strict=True) if is_long]
+        self.waits = [span for span, (_, is_compressed) in zip(pairwise(self.xs), gaps, strict=True) if is_compressed]
 
-    def _gap(self, first: When, last: When) -> tuple[float, bool]:
+    def _measure_gap(self, start: When, end: When) -> tuple[float, bool]:
+        """Return the relative width of the gap between two moments, and whether it is compressed."""
+        start_day, start_us = start
+        end_day, end_us = end
         if self._is_calendar:
-            days = (last[0] - first[0]).days
-            if days > _CLOSE_DAYS:
-                return _YEARS if days > 700 else _A_WAIT, True
-            return days or _WITHIN_A_DAY, False
-        share = (last[1] - first[1]) / max(1, self.moments[-1][1])
-        return (_SHORTENED, True) if _LONG < share < 1 else (max(_LEAST, share), False)
+            days = (end_day - start_day).days
+            if days > 700:
+                return _YEARS_WAIT_WIDTH, True
+            if days > _MAX_CLOSE_DAYS:
+                return _WAIT_WIDTH, True
+            return days or _SAME_DAY_WIDTH, False
+
+        _, last_us = self.moments[-1]
+        share = (end_us - start_us) / max(1, last_us)
+        if _LONG_WAIT_SHARE < share < 1:
+            return _COMPRESSED_WAIT_SHARE, True
+        return max(_MIN_GAP_SHARE, share), False
 
     def x(self, when: When) -> float:
-        """The position of a moment; of one outside, that of the nearer end."""
-        place = bisect_right(self.moments, when)
-        if place in {0, len(self.moments)}:
-            return 100.0 if place else 0.0
-        first, last = self.moments[place - 1], self.moments[place]
-        days = (last[0] - first[0]).days
-        share = (when[0] - first[0]).days / days if days else (when[1] - first[1]) / max(1, last[1] - first[1])
-        return round(self.xs[place - 1] + share * (self.xs[place] - self.xs[place - 1]), 2)
+        """Interpolate the position of a moment. A moment outside the axis is placed at the nearer end."""
+        index = bisect_right(self.moments, when)
+        if index == 0:
+            return 0.0
+        if index == len(self.moments):
+            return 100.0
+
+        day, time_us = when
+        start_day, start_us = self.moments[index - 1]
+        end_day, end_us = self.moments[index]
+        gap_days = (end_day - start_day).days
+        share = (day - start_day).days / gap_days if gap_days else (time_us - start_us) / max(1, end_us - start_us)
+        start_x, end_x = self.xs[index - 1], self.xs[index]
+        return round(start_x + share * (end_x - start_x), 2)
 
     def times(self) -> Iterator[tuple[float, Micros]]:
-        """The times of its moments, then round times."""
-        day, end = self.moments[-1]
-        for time in (end, *(at for _, at in self.moments), *time_ticks(0, max(1, end), 5)):
-            yield self.x((day, time)), time
+        """Yield candidate ticks for the clock as (position, time): the end, then each moment, then round times."""
+        day, end_us = self.moments[-1]
+        moment_times = [time_us for _, time_us in self.moments]
+        for time_us in (end_us, *moment_times, *time_ticks(0, max(1, end_us), 5)):
+            yield self.x((day, time_us)), time_us
 
     def days(self) -> Iterator[tuple[float, date]]:
-        """The days of its moments, the last first; then those between close ones. A wide day has its middle."""
-        days = sorted({day for day, _ in self.moments})
-        between = [
-            first + timedelta(more)
-            for first, last in pairwise(days)
-            if (last - first).days <= _CLOSE_DAYS
-            for more in range(1, (last - first).days)
-        ]
-        wide = {(day - date.min).days - 1 for day in (*days, *between)}
-        for day in (days[-1], *days[:-1], *between):
-            own = [x for (on, _), x in zip(self.moments, self.xs, strict=False) if on == day] or [self.x((day, 0))]
-            end = self.x((day + timedelta(1), 0)) if (day - date.min).days in wide else own[-1]
-            yield round((own[0] + end) / 2, 2), day
+        """Yield candidate ticks for the calendar as (position, date). A tick is centred on the width of its day.
+
+        The date of the last moment comes first, then those of the other moments, then the dates between close ones.
+        """
+        moment_days = sorted({day for day, _ in self.moments})
+        days_between: list[date] = []
+        for earlier_day, later_day in pairwise(moment_days):
+            distance = (later_day - earlier_day).days
+            if distance <= _MAX_CLOSE_DAYS:
+                days_between += (earlier_day + timedelta(offset) for offset in range(1, distance))
+
+        tick_ordinals = {day.toordinal() for day in (*moment_days, *days_between)}
+        for day in (moment_days[-1], *moment_days[:-1], *days_between):
+            xs = [x for (moment_day, _), x in zip(self.moments, self.xs, strict=False) if moment_day == day]
+            if not xs:
+                xs = [self.x((day, 0))]
+            next_day_has_tick = day.toordinal() + 1 in tick_ordinals
+            end_x = self.x((day + timedelta(1), 0)) if next_day_has_tick else xs[-1]
+            yield round((xs[0] + end_x) / 2, 2), day

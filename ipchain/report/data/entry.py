@@ -1,4 +1,4 @@
-"""Decodes the signed bytes of an entry into plain facts: parties, territory, share."""
+"""Decodes the signed bytes of a ledger entry into the facts that a report shows, such as parties and territory."""
 
 from datetime import date
 from typing import Annotated, Final
@@ -30,7 +30,7 @@ NO_TERM: Final = (0, 0, 0)
 
 
 class Details(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The facts of one entry. Fields that its verb lacks are empty."""
+    """The facts of one entry. Fields that do not apply to its kind of action are empty."""
 
     by: Annotated[str, Meta(description="owner, assignor, licensor, opponent, or who asks")] = ""
     to: Annotated[str, Meta(description="assignee or licensee")] = ""
@@ -52,22 +52,28 @@ class Details(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 def details_of(body: bytes) -> tuple[Details, date | None]:
-    """The facts of an entry and its legal date; nothing where the bytes are no request."""
+    """Decode the facts of an entry and its legal date.
+
+    The facts are empty if the bytes are not a valid request. The date is None then, and also if it is out of range.
+    """
     try:
-        content = transaction_of(body)
-        action = decode_action(content.kind, content.payload)
-        enclosing = confidential_action_in(content.payload)
+        transaction = transaction_of(body)
+        action = decode_action(transaction.kind, transaction.payload)
+        confidential_action = confidential_action_in(transaction.payload)
     except EncodingError:
         return Details(), None
-    day = content.legal_date
-    known = date.min.toordinal() <= day <= date.max.toordinal()
-    details = _details(action)
-    if enclosing is not None:
-        details = replace(details, readers=enclosing.contents.readers)
-    return details, date.fromordinal(day) if known else None
+
+    details = _extract_details(action)
+    if confidential_action is not None:
+        details = replace(details, readers=confidential_action.contents.readers)
+
+    ordinal = transaction.legal_date
+    is_valid_date = date.min.toordinal() <= ordinal <= date.max.toordinal()
+    legal_date = date.fromordinal(ordinal) if is_valid_date else None
+    return details, legal_date
 
 
-def _details(action: Action) -> Details:
+def _extract_details(action: Action) -> Details:
     match action:
         case Register():
             return Details(
@@ -116,5 +122,5 @@ def _details(action: Action) -> Details:
         case Correct():
             return Details(words=action.value, grounds=action.grounds)
         case _:
-            named = {name: getattr(action, name) for name in ("by", "to", "grounds") if hasattr(action, name)}
-            return Details(**named, classes=getattr(action, "part_of", ()))
+            common_fields = {name: getattr(action, name) for name in ("by", "to", "grounds") if hasattr(action, name)}
+            return Details(**common_fields, classes=getattr(action, "part_of", ()))

@@ -1,4 +1,4 @@
-"""What the first sheet has besides answer and picture: the story as rows, and the short form of each answer."""
+"""Collects data for the first sheet of a run's report: the scenario's story as rows, and each answer in short form."""
 
 from typing import Annotated, Final
 
@@ -17,11 +17,11 @@ from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
 MOST_ROWS: Final = 20
-"""So many are shown, and so many more unfold."""
+"""The limit for the visible rows, and also for the rows in the collapsed section below them."""
 
 
 class RowShown(Struct, frozen=True, kw_only=True):
-    """One setting, step, fault or load."""
+    """One setting, step, fault or load of the scenario. `said` is its caption, and `name` a noun phrase for it."""
 
     id: str
     kind: Kind
@@ -35,7 +35,10 @@ class RowShown(Struct, frozen=True, kw_only=True):
 
 
 class FirstSheet(Struct, frozen=True, kw_only=True):
-    """`rows` concern the first question, and `others` are the remaining steps."""
+    """The data of the first sheet.
+
+    `rows` are the visible rows, which concern the first question. `others` are collapsed; `left_out` counts the rest.
+    """
 
     description: LocalizedText | None
     setting: LocalizedText
@@ -46,48 +49,74 @@ class FirstSheet(Struct, frozen=True, kw_only=True):
 
 
 def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
-    """Of too many rows, those on which the answer rests are kept first, then the faults."""
-    scenario, every = run.scenario, rows_of(run, with_paths=False)
-    asked = () if answer is None else answer.questions
-    changes = (cause.change for one in asked for cause in one.but_for if cause.finding != "same")
-    deciding = {*(step for one in asked for step in one.steps), *(name for one in changes for name in one.split("+"))}
-    near = [row for row in every if row.kind != "step" or row.touches or row.switch in deciding]
-    kept = sorted(near, key=lambda row: (row.switch not in deciding, row.kind == "step"))[:MOST_ROWS]
-    names = {(row.kind, row.switch) for row in kept}
-    others = [row for row in every if (row.kind, row.switch) not in names][:MOST_ROWS]
+    """Collect the first sheet's data. If there are too many rows, prefer those that decide the answer, then faults."""
+    scenario = run.scenario
+    all_rows = rows_of(run, with_paths=False)
+    decisive_ids = _find_decisive_ids(answer)
+
+    relevant_rows = [row for row in all_rows if row.kind != "step" or row.touches or row.switch in decisive_ids]
+    relevant_rows.sort(key=lambda row: (row.switch not in decisive_ids, row.kind == "step"))
+    visible_rows = relevant_rows[:MOST_ROWS]
+    visible_keys = {(row.kind, row.switch) for row in visible_rows}
+    collapsed_rows = [row for row in all_rows if (row.kind, row.switch) not in visible_keys][:MOST_ROWS]
+    has_model_row = any(row.switch == "consensus.model" for row in visible_rows)
+
     return FirstSheet(
         description=authors_text(scenario.description) if scenario.description else None,
-        setting=as_sentence(_setting(run, is_model_said=any(row.switch == "consensus.model" for row in kept))),
-        rows=tuple(_shown(run, row) for row in every if (row.kind, row.switch) in names),
-        others=tuple(_shown(run, row) for row in others),
-        left_out=len(every) - len(kept) - len(others),
-        shorts=tuple(short_of(reply_to(run, one).answer).answer for one in questions_of(scenario)),
+        setting=as_sentence(_describe_setting(run, has_model_row=has_model_row)),
+        rows=tuple(_convert_row(run, row) for row in all_rows if (row.kind, row.switch) in visible_keys),
+        others=tuple(_convert_row(run, row) for row in collapsed_rows),
+        left_out=len(all_rows) - len(visible_rows) - len(collapsed_rows),
+        shorts=tuple(short_of(reply_to(run, question).answer).answer for question in questions_of(scenario)),
     )
 
 
-def _setting(run: RunFacts, *, is_model_said: bool) -> Sentence:
-    say, scenario = Section("first-sheet"), run.scenario
+def _find_decisive_ids(answer: Answer | None) -> set[str]:
+    """Find the ids of the rows on which an answer rests: the steps it cites, and its but-for causes."""
+    if answer is None:
+        return set()
+    row_ids: set[str] = set()
+    for question in answer.questions:
+        row_ids.update(question.steps)
+        for cause in question.but_for:
+            if cause.finding != "same":
+                row_ids.update(cause.change.split("+"))
+    return row_ids
+
+
+def _describe_setting(run: RunFacts, *, has_model_row: bool) -> Sentence:
+    """Describe the ledgers and their offices. Name a shared ledger's consensus model unless a row already does."""
+    say = Section("first-sheet")
+    scenario = run.scenario
     if scenario.ledgers:
         return join_clauses(
-            say("ledger", name=one.name, offices=run.names.offices(one.offices)) for one in scenario.ledgers
+            say("ledger", name=ledger.name, offices=run.names.offices(ledger.offices)) for ledger in scenario.ledgers
         )
-    shared = say("one-ledger", count=len(scenario.offices))
-    return shared if is_model_said else say("under", what=shared, model=scenario.consensus.name)
+
+    shared_ledger = say("one-ledger", count=len(scenario.offices))
+    if has_model_row:
+        return shared_ledger
+    return say("under", what=shared_ledger, model=scenario.consensus.name)
 
 
-def _shown(run: RunFacts, row: Row) -> RowShown:
-    """The author's own caption stays marked as the author's."""
-    said = row.said
+def _find_caption(run: RunFacts, row: Row) -> LocalizedText:
+    """Caption a step or fault from the scenario itself, so that the author's own text stays marked as the author's."""
     if row.kind == "step" and row.switch in run.steps:
-        said = caption_step(run.steps[row.switch], run.scenario, run.names)
-    elif fault := next((one for one in run.scenario.faults if (row.kind, row.switch) == ("fault", one.id)), None):
-        said = caption_fault(fault, run.scenario, run.names)
+        return caption_step(run.steps[row.switch], run.scenario, run.names)
+    if row.kind == "fault":
+        for fault in run.scenario.faults:
+            if fault.id == row.switch:
+                return caption_fault(fault, run.scenario, run.names)
+    return row.said
+
+
+def _convert_row(run: RunFacts, row: Row) -> RowShown:
     return RowShown(
         id=row.switch,
         kind=row.kind,
         number=row.number,
         when=row.day,
-        said=said,
+        said=_find_caption(run, row),
         name=row.name,
         outcome=row.outcome,
         tone=row.tone,

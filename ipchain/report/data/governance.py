@@ -1,8 +1,7 @@
-"""Who votes with how many votes, by which rule, and every motion with its ballots.
+"""Collects the governance data of a run's report: voting weights, decision rules, and every motion with its ballots.
 
-Moments of motions are ledger time, which all offices share. The votes are those of the constitution at the start.
-
-Not here: how much power the votes give (`power`).
+The times of motions are in ledger time, which all offices share. The weights are those of the initial constitution.
+The module `power` computes the voting power that these weights give.
 """
 
 from collections.abc import Iterator
@@ -26,7 +25,7 @@ Share = tuple[int, int]
 
 
 class House(Struct, frozen=True, kw_only=True):
-    """One chamber: its members, its total votes, and the votes needed if the quota is of all votes."""
+    """One chamber: each member's votes, their total, and the votes `needed` if the quota is a share of all votes."""
 
     name: str
     votes: tuple[tuple[str, int], ...]
@@ -35,7 +34,7 @@ class House(Struct, frozen=True, kw_only=True):
 
 
 class RuleShown(Struct, frozen=True, kw_only=True):
-    """The rule of one kind of decision; `decision` empty: every kind that has no rule of its own."""
+    """The voting rule for one kind of decision. An empty `decision` marks the default rule."""
 
     decision: str
     quota: Share
@@ -47,7 +46,7 @@ class RuleShown(Struct, frozen=True, kw_only=True):
 
 
 class BallotShown(Struct, frozen=True, kw_only=True):
-    """A ballot in the order of the ledger. `reason` says why one was refused; a refused one has no `choice` here."""
+    """One ballot. A refused ballot has no `choice`, but a `reason` code and its description in `reason_said`."""
 
     voter: str
     choice: str
@@ -57,7 +56,7 @@ class BallotShown(Struct, frozen=True, kw_only=True):
 
 
 class MotionShown(Struct, frozen=True, kw_only=True):
-    """A motion, its ballots, and what became of it. `outcome` empty: undecided when the run ended."""
+    """A motion, its ballots in ledger order, and its outcome, which is empty if the run ended before the decision."""
 
     name: str
     kind: str
@@ -89,7 +88,7 @@ class Refusal(Struct, frozen=True, kw_only=True):
 
 
 class LostEntry(Struct, frozen=True, kw_only=True):
-    """An entry that had taken effect, and is not on the ledger that the step `refounding` began."""
+    """An entry that had taken effect, but is missing from the new ledger that the step `refounding` started."""
 
     refounding: str
     height: int
@@ -99,7 +98,7 @@ class LostEntry(Struct, frozen=True, kw_only=True):
 
 
 class VoterShown(Struct, frozen=True, kw_only=True):
-    """One office over the motions of the load that ended. `sided` counts its yes and no ballots."""
+    """The voting record of one office over the load's motions that ended. `sided` counts its yes and no ballots."""
 
     office: str
     bloc: str
@@ -124,44 +123,57 @@ class Governance(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 def gather_governance(run: RunFacts) -> Governance:
-    """The constitution at the start, and the motions of the run."""
-    constitution, settings = run.scenario.governance.constitution, run.scenario.governance.settings
-    blocs = run.scenario.voting.blocs if run.scenario.voting else {}
-    bloc_of = {office: name for name, bloc in blocs.items() for office in bloc.offices}
+    """Collect the initial constitution and the motions of the run."""
+    governance = run.scenario.governance
     return Governance(
-        voters=tuple(
-            VoterShown(office=office, bloc=bloc_of.get(office, ""), **asdict(record))
-            for office, record in records_of(run.motions_of_load).items()
-        ),
-        endorse=settings.endorse,
-        emergency=settings.emergency,
-        lost=tuple(
-            LostEntry(refounding=step, height=one.height, office=one.signer, reference=one.reference, right=one.right)
-            for step in run.held.refoundings
-            for one in run.held.lost(step)
-        ),
-        model=run.scenario.governance.model,
-        houses=tuple(_houses(_usual(constitution))),
-        rules=tuple(_rules(constitution)),
-        motions=tuple(_motion(run, one) for one in run.motions.values()),
-        refused=tuple(
-            Refusal(
-                name=one.right, office=one.signer, height=one.height, reason=one.reason, reason_said=_said(one.reason)
-            )
-            for _, one in run.entries.values()
-            if one.verb == "propose" and one.outcome == "refused"
-        ),
+        voters=tuple(_list_voters(run)),
+        endorse=governance.settings.endorse,
+        emergency=governance.settings.emergency,
+        lost=tuple(_list_lost_entries(run)),
+        model=governance.model,
+        houses=tuple(_list_houses(_find_default_electorate(governance.constitution))),
+        rules=tuple(_list_rules(governance.constitution)),
+        motions=tuple(_convert_motion(run, motion) for motion in run.motions.values()),
+        refused=tuple(_list_refused_motions(run)),
     )
 
 
-def _usual(constitution: Constitution) -> Electorate:
-    """Who votes on a decision that has no rule of its own, else on the first kind."""
-    ruled = {kind for kind, _ in constitution.rules}
+def _list_voters(run: RunFacts) -> Iterator[VoterShown]:
+    blocs = run.scenario.voting.blocs if run.scenario.voting else {}
+    bloc_by_office = {office: name for name, bloc in blocs.items() for office in bloc.offices}
+    for office, record in records_of(run.motions_of_load).items():
+        yield VoterShown(office=office, bloc=bloc_by_office.get(office, ""), **asdict(record))
+
+
+def _list_lost_entries(run: RunFacts) -> Iterator[LostEntry]:
+    for step in run.held.refoundings:
+        for entry in run.held.lost(step):
+            yield LostEntry(
+                refounding=step, height=entry.height, office=entry.signer, reference=entry.reference, right=entry.right
+            )
+
+
+def _list_refused_motions(run: RunFacts) -> Iterator[Refusal]:
+    for _, entry in run.entries.values():
+        if entry.verb == "propose" and entry.outcome == "refused":
+            yield Refusal(
+                name=entry.right,
+                office=entry.signer,
+                height=entry.height,
+                reason=entry.reason,
+                reason_said=_said(entry.reason),
+            )
+
+
+def _find_default_electorate(constitution: Constitution) -> Electorate:
+    """Find who votes on a decision that has no rule of its own. If all listed kinds have one, use the first kind."""
+    kinds_with_rule = {kind for kind, _ in constitution.rules}
     kinds: tuple[DecisionKind, ...] = ("change-rules", "upgrade", "admit-office", "suspend-office", "readmit-office")
-    return electorate_of(constitution, next((kind for kind in kinds if kind not in ruled), kinds[0]))
+    ordinary_kind = next((kind for kind in kinds if kind not in kinds_with_rule), kinds[0])
+    return electorate_of(constitution, ordinary_kind)
 
 
-def _houses(electorate: Electorate) -> Iterator[House]:
+def _list_houses(electorate: Electorate) -> Iterator[House]:
     for chamber in electorate.chambers:
         yield House(
             name=chamber.name,
@@ -171,57 +183,64 @@ def _houses(electorate: Electorate) -> Iterator[House]:
         )
 
 
-def _rules(constitution: Constitution) -> Iterator[RuleShown]:
-    yield _rule("", constitution.default)
+def _list_rules(constitution: Constitution) -> Iterator[RuleShown]:
+    yield _convert_rule("", constitution.default)
     for kind, rule in constitution.rules:
-        yield _rule(kind, rule)
+        yield _convert_rule(kind, rule)
 
 
-def _rule(decision: str, rule: Rule) -> RuleShown:
+def _convert_rule(decision: str, rule: Rule) -> RuleShown:
     return RuleShown(
         decision=decision,
-        quota=_share(rule.quota),
+        quota=_to_share(rule.quota),
         quota_of=rule.quota_of,
         more_than=rule.more_than,
         veto=rule.veto,
         period_us=rule.period_us,
-        present=_share(rule.present),
+        present=_to_share(rule.present),
     )
 
 
-def _share(value: Fraction) -> Share:
+def _to_share(value: Fraction) -> Share:
     return value.numerator, value.denominator
 
 
-def _motion(run: RunFacts, motion: Motion) -> MotionShown:
-    opened, decided, enacted = motion.opened, motion.decided, motion.enacted
-    obstacle = "" if enacted is None else enacted.obstacle
+def _convert_motion(run: RunFacts, motion: Motion) -> MotionShown:
+    opening = motion.opened
+    decision = motion.decided
+    enactment = motion.enacted
+    obstacle = "" if enactment is None else enactment.obstacle
     return MotionShown(
-        name=opened.motion,
-        kind=opened.kind,
-        proposer=opened.proposer,
-        concerns=opened.concerns,
-        height=opened.height,
-        opened_at=opened.opened_at,
-        closes_at=opened.closes_at,
-        entitled=opened.entitled,
+        name=opening.motion,
+        kind=opening.kind,
+        proposer=opening.proposer,
+        concerns=opening.concerns,
+        height=opening.height,
+        opened_at=opening.opened_at,
+        closes_at=opening.closes_at,
+        entitled=opening.entitled,
         ballots=tuple(
             BallotShown(
-                voter=one.voter, choice=one.choice, height=one.height, reason=one.reason, reason_said=_said(one.reason)
+                voter=ballot.voter,
+                choice=ballot.choice,
+                height=ballot.height,
+                reason=ballot.reason,
+                reason_said=_said(ballot.reason),
             )
-            for one in motion.ballots
+            for ballot in motion.ballots
         ),
-        outcome="" if decided is None else decided.outcome,
-        decided_at=None if decided is None else decided.decided_at,
-        early=decided is not None and decided.early,
-        ended="" if decided is None else decided.ended,
+        outcome="" if decision is None else decision.outcome,
+        decided_at=None if decision is None else decision.decided_at,
+        early=decision is not None and decision.early,
+        ended="" if decision is None else decision.ended,
         in_force_from=motion.in_force_from,
-        enacted=enacted is not None and not obstacle and not run.lies_ahead(motion.named_block),
+        enacted=enactment is not None and not obstacle and not run.lies_ahead(motion.named_block),
         obstacle=obstacle,
         obstacle_said=_said(obstacle),
     )
 
 
 def _said(code: str) -> LocalizedText | None:
+    """Describe a governance reason code in every language. Return None for an empty or unknown code."""
     sentence = OF_VOTES.get(code)
     return None if sentence is None else sentence.stored()
