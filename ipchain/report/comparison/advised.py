@@ -1,6 +1,6 @@
-"""`summary.json` and `junit.xml` of a comparison whose trials answer a needs file.
+"""Adapts `summary.json` and `junit.xml` for a comparison whose runs are the trials of advice on a needs file.
 
-A trial that fails is a finding of the advice. Only needs that no candidate meets are a failure.
+A failed trial is a finding of the advice, not an error. The comparison fails only if no candidate meets the needs.
 """
 
 from msgspec.structs import replace
@@ -15,13 +15,15 @@ from ipchain.sentences.visible_text import escape_controls
 
 
 def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSummary:
-    """With the verdict and the answer of the advice. Cells and checks still tell what each trial showed."""
-    answer = summary.answer and replace(
-        summary.answer,
-        sentences=(in_every_language(wording.headline(advice).text),),
-        differences=(),
-        unknown=tuple(in_every_language(one.text) for one in wording.unknown(advice)),
-    )
+    """Replace the summary's verdict and answer with those of the advice. Cells and checks keep each trial's result."""
+    answer = summary.answer
+    if answer is not None:
+        answer = replace(
+            answer,
+            sentences=(in_every_language(wording.headline(advice).text),),
+            differences=(),
+            unknown=tuple(in_every_language(sentence.text) for sentence in wording.unknown(advice)),
+        )
     return replace(
         summary,
         answer=answer,
@@ -31,10 +33,10 @@ def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSum
 
 
 def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reproduce: str) -> bytes:
-    """One suite, with a case for each of the two questions."""
+    """Format one JUnit suite, with a test case for each of the advice's two questions: register and decisions."""
     answer = wording.headline(advice).text()
 
-    def case(name: str, question: Question) -> Case:
+    def build_case(name: str, question: Question) -> Case:
         return Case(
             id=name,
             file=file,
@@ -46,7 +48,7 @@ def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reprodu
             output=name_of(question.choice).text() if question.choice else "",
         )
 
-    facts = {
+    properties = {
         "answer": answer,
         "note": summary.note,
         "title": summary.title,
@@ -54,5 +56,5 @@ def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reprodu
         "runs": str(summary.runs),
         "runs_sha256": summary.runs_sha256,
     }
-    cases = (case("register", advice.register), case("decisions", advice.decisions))
-    return document([suite_element(f"{advice.name} [seed={advice.seed}]", facts, cases, escape_controls(answer))])
+    cases = (build_case("register", advice.register), build_case("decisions", advice.decisions))
+    return document([suite_element(f"{advice.name} [seed={advice.seed}]", properties, cases, escape_controls(answer))])

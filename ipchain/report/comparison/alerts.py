@@ -1,4 +1,7 @@
-"""The alerts of a comparison, by cell: what a build must be told although no required check says it."""
+"""Finds the alerts of a comparison: problems that a CI build must report although no required check fails.
+
+Alerts are grouped by cell. A cell is one combination of the variants that are compared.
+"""
 
 from typing import Final
 
@@ -11,15 +14,15 @@ _say: Final = Section("terminal")
 
 
 def find_cell_alerts(summary: ComparisonSummary) -> dict[str, list[Alert]]:
-    """Return the alerts of each cell, by its name."""
+    """Return the alerts of each cell, keyed by the cell's name."""
     registers = registers_of(summary)
     alerts = {}
     for cell in summary.cells:
         checks = [
-            CheckResult(check.id, check.kind, part.verdict, check.needed)
+            CheckResult(check.id, check.kind, cell_result.verdict, check.needed)
             for check in summary.checks
-            for part in check.cells
-            if part.cell == cell.name and not check.is_idle_in(part)
+            for cell_result in check.cells
+            if cell_result.cell == cell.name and not check.is_idle_in(cell_result)
         ]
         alerts[cell.name] = list(warn_of_unexpected_failure(registers[cell.name], cell.verdict, checks))
         if cell.left_over:

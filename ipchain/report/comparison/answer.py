@@ -1,10 +1,10 @@
-"""The answer of a comparison: where the register broke, the file's questions, what differs, and what is not known.
+"""Writes the answer of a comparison: violated guarantees, replies to the scenario's questions, differences and caveats.
 
-It is computed from the summary alone, so stored comparisons have one too. Without questions, the headline takes the
-first two of: broken guarantees, overload, failed checks, missing runs, the main difference, and steps that end
-differently.
+A comparison runs each cell (one combination of variants) with several seeds. The answer is computed from the summary
+alone, so stored comparisons have one too. If the scenario asks no questions, the headline takes the first two of:
+violated guarantees, overload, failed checks, missing runs, the main difference, and steps whose outcomes differ.
 
-Not here: which figures differ (`contrasts`), and the answer of a single run (`ipchain.answers`).
+`contrasts` decides which metrics differ. `ipchain.answers` writes the answer of a single run.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -29,9 +29,9 @@ from ipchain.sentences.translation import translated
 
 _SAME_LEDGER: Final = "same-ledger"
 _STALL: Final = "stall"
-"""No guarantee, but told like one: the register no longer decided at the end of the run."""
+"""Not a guarantee, but reported like one: the register had stopped deciding by the end of the run."""
 
-_BREAKS: Final = {
+_VIOLATION_KEYS: Final = {
     _SAME_LEDGER: "compared.split",
     "nothing-lost": "compared.lost",
     "one-owner": "compared.two-owners",
@@ -39,325 +39,469 @@ _BREAKS: Final = {
     AGREE_AFTER_FAULTS: "compared.stalled",
     _STALL: "compared.stood-still",
 }
-_STALLS: Final = (_STALL, AGREE_AFTER_FAULTS)
-_WORST_FIRST: Final = (
-    *dict.fromkeys(name for name in (*_BREAKS, *ANY_GUARANTEE) if name not in {*_STALLS, "faults-strike"}),
-    "",
-    *_STALLS,
+_LIVENESS_GUARANTEES: Final = (_STALL, AGREE_AFTER_FAULTS)
+_SAFETY_GUARANTEES: Final = tuple(
+    name
+    for name in dict.fromkeys((*_VIOLATION_KEYS, *ANY_GUARANTEE))
+    if name not in {*_LIVENESS_GUARANTEES, "faults-strike"}  # `faults-strike` is about the scenario, not the register
 )
-"""`faults-strike` is about the scenario, not the register. The empty name is for an unnamed guarantee."""
+_UNNAMED_GUARANTEE: Final = ""
+_GUARANTEES_WORST_FIRST: Final = (*_SAFETY_GUARANTEES, _UNNAMED_GUARANTEE, *_LIVENESS_GUARANTEES)
 
-_LARGE: Final = 0.1
-_CLOSE: Final = (0.8, 1.25)
-"""Between these ratios a difference is given in per cent."""
+_LARGE_SHIFT_SIZE: Final = 0.1
+_PER_CENT_RATIO_RANGE: Final = (0.8, 1.25)
+"""Between these ratios a difference is given in per cent, and otherwise as a factor."""
 
 
 def answer_of(summary: ComparisonSummary) -> ComparisonAnswer:
-    """The answer in every language."""
-    breaks, contrasts = tuple(_breaks(summary)), contrasts_of(summary)
-    writers = {language: _Writer(summary, breaks, contrasts, Localizer(language)) for language in LANGUAGES}
+    """Build the answer of a comparison in every language."""
+    violations = tuple(_find_violations(summary))
+    contrasts = contrasts_of(summary)
+    writers = {language: _AnswerWriter(summary, violations, contrasts, Localizer(language)) for language in LANGUAGES}
+
+    headlines = {language: writer.write_headlines() for language, writer in writers.items()}
+    differences = {language: writer.write_differences() for language, writer in writers.items()}
+    caveats = {language: tuple(writer.write_caveats()) for language, writer in writers.items()}
     return ComparisonAnswer(
-        sentences=_localized({language: writer.headlines() for language, writer in writers.items()}),
-        register=_state(breaks),
-        differences=_localized({language: writer.differences() for language, writer in writers.items()}),
-        unknown=_localized({language: tuple(writer.unknown()) for language, writer in writers.items()}),
+        sentences=_merge_languages(headlines),
+        register=_classify_register(violations),
+        differences=_merge_languages(differences),
+        unknown=_merge_languages(caveats),
     )
 
 
 def registers_of(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
-    """The worst that became of the register in any run, by cell."""
-    breaks = tuple(_breaks(summary))
-    return {cell.name: _state([one for one in breaks if one.broke.get(cell.name)]) for cell in summary.cells}
+    """Find the worst state that the register reached in any run, for each cell."""
+    violations = tuple(_find_violations(summary))
+    states = {}
+    for cell in summary.cells:
+        cell_violations = [violation for violation in violations if violation.violating_runs.get(cell.name)]
+        states[cell.name] = _classify_register(cell_violations)
+    return states
 
 
-def figure_name(figure: FigureTold, words: Localizer) -> str:
-    """`messages per entry`, `time until final (p95)`."""
-    name = words.word("figure", figure.metric)
-    return name if figure.stat in {"mean", "total"} else words.say("compared.stat", figure=name, stat=figure.stat)
+def figure_name(metric: FigureTold, words: Localizer) -> str:
+    """Name a metric, with its statistic unless that is the mean or the total: `time until final (p95)`."""
+    name = words.word("figure", metric.metric)
+    if metric.stat in {"mean", "total"}:
+        return name
+    return words.say("compared.stat", figure=name, stat=metric.stat)
 
 
-def _localized(texts: Mapping[str, Sequence[str]]) -> tuple[LocalizedText, ...]:
-    rows = (dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True))
-    return tuple(in_every_language(row.__getitem__) for row in rows)
+def _merge_languages(sentences_by_language: Mapping[str, Sequence[str]]) -> tuple[LocalizedText, ...]:
+    """Turn parallel lists of sentences, one per language, into one list of localized texts."""
+    texts = []
+    for translations in zip(*sentences_by_language.values(), strict=True):
+        by_language = dict(zip(sentences_by_language, translations, strict=True))
+        texts.append(in_every_language(by_language.__getitem__))
+    return tuple(texts)
 
 
 @dataclass(frozen=True, slots=True)
-class _Break:
-    """A guarantee that broke: by cell, the runs in which it broke and the runs that tested it."""
+class _Violations:
+    """For one guarantee, the number of runs that violated it and the number that tested it, by cell."""
 
     guarantee: str
-    broke: Mapping[str, int]
-    tested: Mapping[str, int]
+    violating_runs: Mapping[str, int]
+    tested_runs: Mapping[str, int]
 
 
-def _breaks(summary: ComparisonSummary) -> Iterator[_Break]:
-    for guarantee in _WORST_FIRST:
-        found = _counted(summary, guarantee)
-        if any(found.broke.values()):
-            yield found
+def _find_violations(summary: ComparisonSummary) -> Iterator[_Violations]:
+    """Yield the counts of each guarantee that some run violated, the worst guarantee first."""
+    for guarantee in _GUARANTEES_WORST_FIRST:
+        violations = _count_violations(summary, guarantee)
+        if any(violations.violating_runs.values()):
+            yield violations
 
 
-def _counted(summary: ComparisonSummary, guarantee: str) -> _Break:
-    """Several checks may watch one guarantee in a cell; the one that saw most breaks counts."""
-    counts: dict[str, tuple[int, int]] = {}
+def _count_violations(summary: ComparisonSummary, guarantee: str) -> _Violations:
+    """Count the runs that violated a guarantee. Of several checks on it in a cell, use the one with most violations."""
+    counts_by_cell: dict[str, tuple[int, int]] = {}
     if guarantee == _STALL:
-        counts = {cell.name: (cell.stalled, cell.runs) for cell in summary.cells}
+        counts_by_cell = {cell.name: (cell.stalled, cell.runs) for cell in summary.cells}
+
     for check in summary.checks:
-        for part in check.cells if _guarantee_of(check) == guarantee else ():
-            seen = (part.held if check.kind == "violates" else part.broke, part.held + part.broke)
-            counts[part.cell] = max(seen, counts.get(part.cell, seen))
-    return _Break(guarantee, {cell: n for cell, (n, _) in counts.items()}, {cell: n for cell, (_, n) in counts.items()})
+        if _find_guarantee(check) != guarantee:
+            continue
+        for result in check.cells:
+            # A check of the kind `violates` holds in the runs that violate the guarantee.
+            violating_count = result.held if check.kind == "violates" else result.broke
+            counts = (violating_count, result.held + result.broke)
+            counts_by_cell[result.cell] = max(counts, counts_by_cell.get(result.cell, counts))
+
+    return _Violations(
+        guarantee,
+        violating_runs={cell: count for cell, (count, _) in counts_by_cell.items()},
+        tested_runs={cell: count for cell, (_, count) in counts_by_cell.items()},
+    )
 
 
-def _guarantee_of(check: CheckTold) -> str | None:
-    """None for a check of another kind. A summary without `about` names the guarantee only in `required`."""
+def _find_guarantee(check: CheckTold) -> str | None:
+    """Find the guarantee that a check tests. Return None if this kind of check tests none."""
     if check.kind not in {*BREAKABLE, "violates"}:
         return None
     if check.built_in or check.about:
         return check.about or check.id
-    meanings = (
-        *((name, ANY_GUARANTEE[name]) for name in GUARANTEES),
-        *((NEVER[event], BREACHES[event]) for event in NEVER),
-    )
-    return next((name for name, meaning in meanings if meaning in check.required), "")
+
+    # A summary without `about` names the guarantee only in the text of `required`.
+    for name in GUARANTEES:
+        if ANY_GUARANTEE[name] in check.required:
+            return name
+    for event, name in NEVER.items():
+        if BREACHES[event] in check.required:
+            return name
+    return _UNNAMED_GUARANTEE
 
 
-def _state(breaks: Sequence[_Break]) -> RegisterState:
-    if not breaks:
+def _is_untested_somewhere(check: CheckTold) -> bool:
+    return any(result.verdict == "not-tested" and result.untested for result in check.cells)
+
+
+def _classify_register(violations: Sequence[_Violations]) -> RegisterState:
+    if not violations:
         return "whole"
-    worst = breaks[0].guarantee
-    return "split" if worst == _SAME_LEDGER else "stalled" if worst in _STALLS else "broken"
+    worst_guarantee = violations[0].guarantee
+    if worst_guarantee == _SAME_LEDGER:
+        return "split"
+    if worst_guarantee in _LIVENESS_GUARANTEES:
+        return "stalled"
+    return "broken"
 
 
-class _Writer:
-    """Writes the sentences in one language."""
+class _AnswerWriter:
+    """Writes the sentences of the answer in one language."""
 
     def __init__(
-        self, summary: ComparisonSummary, breaks: Sequence[_Break], contrasts: Sequence[Contrast], words: Localizer
+        self,
+        summary: ComparisonSummary,
+        violations: Sequence[_Violations],
+        contrasts: Sequence[Contrast],
+        words: Localizer,
     ) -> None:
-        self._summary, self._breaks, self._contrasts, self._words = summary, breaks, contrasts, words
-        self._say, self._variants = words.say, Variants(summary, words)
-        self._where, self._runs = self._variants.where, partial(runs_told, words=words)
+        self._summary = summary
+        self._violations = violations
+        self._contrasts = contrasts
+        self._words = words
+        self._say = words.say
+        self._variants = Variants(summary, words)
+        self._describe_cells = self._variants.where
+        self._describe_runs = partial(runs_told, words=words)
         self._cells = {cell.name: cell for cell in summary.cells}
-        self._broken = {cell for one in breaks for cell, count in one.broke.items() if count}
+        self._broken_cells = {
+            cell for violation in violations for cell, count in violation.violating_runs.items() if count
+        }
 
-    def headlines(self) -> tuple[str, ...]:
-        """The sentences that open the report."""
+    def write_headlines(self) -> tuple[str, ...]:
+        """Write the sentences that open the report."""
         if not self._summary.runs:
             return (self._say("compared.no-runs"),)
-        broken, overloaded = tuple(self._broken_guarantees()), tuple(self._overloaded())
-        # Offices that only fail to catch up in time are better explained by an overload.
-        is_only_late = all(one.guarantee == AGREE_AFTER_FAULTS for one in self._breaks)
-        worst = (*overloaded, *broken) if is_only_late else (*broken, *overloaded)
-        trouble = (*self._failed_checks(), *self._gaps())
-        if questions := self._summary.questions:
-            asked = ((self._words.said(one.question), answer_to(one, self._summary, self._words)) for one in questions)
-            return (*worst[:2], *(said for pair in asked for said in pair), *trouble[:2])
-        # The figures of a broken register make no headline.
-        main = () if self._broken else tuple(self._main_difference())
-        if found := (*worst, *trouble, *main, *self._outcomes()):
-            return found[:2]
+
+        register_failures = self._describe_register_failures()
+        other_problems = (*self._describe_failed_checks(), *self._describe_missing_results())
+        if self._summary.questions:
+            return (*register_failures[:2], *self._answer_questions(), *other_problems[:2])
+
+        # Metrics that were measured on a broken register do not belong in a headline.
+        main_difference = () if self._broken_cells else tuple(self._describe_main_difference())
+        headlines = (*register_failures, *other_problems, *main_difference, *self._describe_differing_outcomes())
+        if headlines:
+            return headlines[:2]
+
         if len(self._cells) == 1:
-            return (self._say("compared.one-cell", cell=self._variants.of_cell(self._summary.baseline)),)
+            return (self._say("compared.one-cell", cell=self._variants.name_cell(self._summary.baseline)),)
         key = "compared.no-difference" if self._summary.figures else "compared.no-figures"
         return (self._say(key, seeds=len(self._summary.made_from.seeds)),)
 
-    def differences(self) -> tuple[str, ...]:
-        """One sentence for each pair of variants, and one for each step that ends differently."""
-        return (*(self._contrast(one, one.shifts, one.same) for one in self._contrasts), *self._outcomes())
+    def write_differences(self) -> tuple[str, ...]:
+        """Write one sentence for each pair of variants, and one for each step whose outcome differs."""
+        sentences = [self._describe_contrast(contrast, contrast.shifts, contrast.same) for contrast in self._contrasts]
+        return (*sentences, *self._describe_differing_outcomes())
 
-    def unknown(self) -> Iterator[str]:
-        """What these runs leave open."""
-        summary = self._summary
-        open_in: dict[str, list[str]] = {}
+    def write_caveats(self) -> Iterator[str]:
+        """Yield sentences on what these runs cannot tell."""
+        yield from self._describe_inconclusive_metrics()
+        if self._broken_cells and self._contrasts:
+            yield self._say("compared.broken-figures", where=self._describe_cells(self._broken_cells))
+
+        tested_runs = _count_violations(self._summary, _SAME_LEDGER).tested_runs
+        unchecked_cells = [name for name, cell in self._cells.items() if cell.runs and not tested_runs.get(name)]
+        if unchecked_cells:
+            yield self._say("compared.unwatched", where=self._describe_cells(unchecked_cells))
+
+        if bounds := list(self._list_split_rate_bounds()):
+            max_share, runs = max(bounds)
+            yield self._say("compared.rare", runs=runs, share=self._words.share(max_share))
+
+        seed_count = len(self._summary.made_from.seeds)
+        if seed_count < FEWEST_SEEDS:
+            yield self._say("compared.few-seeds", seeds=seed_count, enough=FEWEST_SEEDS)
+
+    def _answer_questions(self) -> Iterator[str]:
+        """Yield each question of the scenario, followed by its answer."""
+        for question in self._summary.questions:
+            yield self._words.said(question.question)
+            yield answer_to(question, self._summary, self._words)
+
+    # ---- caveats --------------------------------------------------------------------------------
+
+    def _describe_inconclusive_metrics(self) -> Iterator[str]:
+        pairs_by_metrics: dict[str, list[str]] = {}
         for contrast in self._contrasts:
             if contrast.open:
-                open_in.setdefault(self._figures(contrast.open), []).append(self._pair(contrast))
-        for figures, pairs in open_in.items():
-            yield self._say(
-                "compared.open", pairs=format_fact(tuple(pairs), "s", self._words.language), figures=figures
-            )
-        if self._broken and self._contrasts:
-            yield self._say("compared.broken-figures", where=self._where(self._broken))
-        watched = _counted(summary, _SAME_LEDGER).tested
-        if unwatched := [name for name, cell in self._cells.items() if cell.runs and not watched.get(name)]:
-            yield self._say("compared.unwatched", where=self._where(unwatched))
-        whole = [
-            (part.at_most, part.held)
-            for check in summary.checks
-            for part in check.cells
-            if _guarantee_of(check) == _SAME_LEDGER and check.kind != "violates"
-            if part.at_most is not None and part.cell not in self._broken
-        ]
-        if whole:
-            most, runs = max(whole)
-            yield self._say("compared.rare", runs=runs, share=self._words.share(most))
-        if (seeds := len(summary.made_from.seeds)) < FEWEST_SEEDS:
-            yield self._say("compared.few-seeds", seeds=seeds, enough=FEWEST_SEEDS)
+                pairs_by_metrics.setdefault(self._name_metrics(contrast.open), []).append(self._name_pair(contrast))
 
-    # ---- what went wrong ------------------------------------------------------------------------
+        for metric_names, pairs in pairs_by_metrics.items():
+            pair_names = format_fact(tuple(pairs), "s", self._words.language)
+            yield self._say("compared.open", pairs=pair_names, figures=metric_names)
 
-    def _broken_guarantees(self) -> Iterator[str]:
-        """The worst break of each cell: a split ledger breaks many other guarantees with it."""
-        told: set[str] = set()
-        asked = {one.slots["guarantee"] for one in self._summary.questions if one.kind == "always"}
-        for one in self._breaks:
-            cells = [cell for cell, count in one.broke.items() if count and cell not in told]
+    def _list_split_rate_bounds(self) -> Iterator[tuple[float, int]]:
+        """Yield (upper bound on the share of runs whose ledger splits, number of runs) for cells without violations."""
+        for check in self._summary.checks:
+            if check.kind == "violates" or _find_guarantee(check) != _SAME_LEDGER:
+                continue
+            for result in check.cells:
+                if result.at_most is not None and result.cell not in self._broken_cells:
+                    yield result.at_most, result.held
+
+    # ---- failures -------------------------------------------------------------------------------
+
+    def _describe_register_failures(self) -> tuple[str, ...]:
+        """Describe violated guarantees and overload, the more important first."""
+        violation_sentences = tuple(self._describe_violations())
+        overload_sentences = tuple(self._describe_overload())
+        # Offices that only fail to catch up in time are better explained by an overload.
+        is_only_late = all(violation.guarantee == AGREE_AFTER_FAULTS for violation in self._violations)
+        if is_only_late:
+            return (*overload_sentences, *violation_sentences)
+        return (*violation_sentences, *overload_sentences)
+
+    def _describe_violations(self) -> Iterator[str]:
+        """Describe only the worst violation of each cell, because a split ledger violates many other guarantees too."""
+        reported_cells: set[str] = set()
+        guarantees_in_questions = {
+            question.slots["guarantee"] for question in self._summary.questions if question.kind == "always"
+        }
+        for violation in self._violations:
+            cells = [cell for cell, count in violation.violating_runs.items() if count and cell not in reported_cells]
             if not cells:
                 continue
-            runs = self._runs(sum(one.broke[cell] for cell in cells), sum(one.tested[cell] for cell in cells))
-            if one.guarantee == "one-title" and all(self._cells[name].lock_holes == one.broke[name] for name in cells):
-                what = self._say("compared.lock-hole", runs=runs)
-            elif one.guarantee in _BREAKS:
-                what = self._say(_BREAKS[one.guarantee], runs=runs)
-            elif one.guarantee:
-                meaning = ANY_GUARANTEE[one.guarantee]
-                what = self._say("compared.broke", guarantee=translate(meaning, self._words.language), runs=runs)
-            else:
-                what = self._say("compared.broke-unnamed", runs=runs)
-            spared = {cell: count for cell, count in one.tested.items() if cell not in self._broken}
-            yield self._here_not_there(what, cells, {} if one.guarantee in asked else spared)
-            told.update(cells)
 
-    def _overloaded(self) -> Iterator[str]:
-        found = {name: cell.overload for name, cell in self._cells.items() if cell.overload}
-        if not found:
+            unaffected_runs = {}
+            if violation.guarantee not in guarantees_in_questions:
+                unaffected_runs = {
+                    cell: count for cell, count in violation.tested_runs.items() if cell not in self._broken_cells
+                }
+            yield self._locate_problem(self._describe_violation(violation, cells), cells, unaffected_runs)
+            reported_cells.update(cells)
+
+    def _describe_violation(self, violation: _Violations, cells: Sequence[str]) -> str:
+        """Write a clause on what went wrong in these cells, and in how many runs."""
+        guarantee = violation.guarantee
+        violating_count = sum(violation.violating_runs[cell] for cell in cells)
+        tested_count = sum(violation.tested_runs[cell] for cell in cells)
+        runs = self._describe_runs(violating_count, tested_count)
+
+        is_caused_by_hash_time_lock = guarantee == "one-title" and all(
+            self._cells[cell].lock_holes == violation.violating_runs[cell] for cell in cells
+        )
+        if is_caused_by_hash_time_lock:
+            return self._say("compared.lock-hole", runs=runs)
+        if guarantee in _VIOLATION_KEYS:
+            return self._say(_VIOLATION_KEYS[guarantee], runs=runs)
+        if guarantee == _UNNAMED_GUARANTEE:
+            return self._say("compared.broke-unnamed", runs=runs)
+        meaning = translate(ANY_GUARANTEE[guarantee], self._words.language)
+        return self._say("compared.broke", guarantee=meaning, runs=runs)
+
+    def _describe_overload(self) -> Iterator[str]:
+        overload_by_cell = {name: cell.overload for name, cell in self._cells.items() if cell.overload}
+        if not overload_by_cell:
             return
 
-        def span(values: Iterable[float], write: Callable[[float], str] = rate_figure) -> str:
-            return self._span([write(value) for value in sorted(values)])
+        def format_range(values: Iterable[float], format_value: Callable[[float], str] = rate_figure) -> str:
+            return self._format_range([format_value(value) for value in sorted(values)])
 
-        what = self._say(
+        overloads = overload_by_cell.values()
+        overloaded_count = sum(overload.runs for overload in overloads)
+        run_count = sum(self._cells[name].runs for name in overload_by_cell)
+        problem = self._say(
             "compared.overloaded",
-            runs=self._runs(sum(one.runs for one in found.values()), sum(self._cells[name].runs for name in found)),
-            offered=span(one.offered for one in found.values()),
-            finished=span(one.finished for one in found.values()),
-            queued=span((one.queued for one in found.values()), "{:,.0f}".format),
+            runs=self._describe_runs(overloaded_count, run_count),
+            offered=format_range(overload.offered for overload in overloads),
+            finished=format_range(overload.finished for overload in overloads),
+            queued=format_range((overload.queued for overload in overloads), "{:,.0f}".format),
         )
-        spared = {name: cell.runs for name, cell in self._cells.items() if name not in {*found, *self._broken}}
-        yield self._here_not_there(what, found, spared, "compared.overloaded-here")
 
-    def _failed_checks(self) -> Iterator[str]:
+        affected_cells = {*overload_by_cell, *self._broken_cells}
+        unaffected_runs = {name: cell.runs for name, cell in self._cells.items() if name not in affected_cells}
+        yield self._locate_problem(problem, overload_by_cell, unaffected_runs, "compared.overloaded-here")
+
+    def _describe_failed_checks(self) -> Iterator[str]:
+        """Describe the required checks that failed, except those that are reported as violated guarantees."""
         for check in self._summary.checks:
-            is_told = check.kind in BREAKABLE and _guarantee_of(check) in _WORST_FIRST
-            failed = [part for part in check.cells if part.verdict == "does-not-hold" and part.broke]
-            if check.needed and failed and not is_told:
-                runs = self._runs(sum(part.broke for part in failed), sum(part.held + part.broke for part in failed))
-                what = self._say("compared.failed", check=check.id, runs=runs)
-                spared = {part.cell: part.held for part in check.cells if not part.broke}
-                yield self._here_not_there(what, [part.cell for part in failed], spared)
+            is_reported_as_violation = check.kind in BREAKABLE and _find_guarantee(check) in _GUARANTEES_WORST_FIRST
+            failures = [result for result in check.cells if result.verdict == "does-not-hold" and result.broke]
+            if not check.needed or not failures or is_reported_as_violation:
+                continue
 
-    def _here_not_there(
-        self, what: str, cells: Collection[str], spared: Mapping[str, int], key: str = "compared.here-not-there"
+            failed_count = sum(result.broke for result in failures)
+            tested_count = sum(result.held + result.broke for result in failures)
+            problem = self._say("compared.failed", check=check.id, runs=self._describe_runs(failed_count, tested_count))
+            unaffected_runs = {result.cell: result.held for result in check.cells if not result.broke}
+            yield self._locate_problem(problem, [result.cell for result in failures], unaffected_runs)
+
+    def _locate_problem(
+        self,
+        problem: str,
+        cells: Collection[str],
+        unaffected_runs: Mapping[str, int],
+        key: str = "compared.here-not-there",
     ) -> str:
-        others = [cell for cell, runs in spared.items() if runs]
-        if not others:
-            return self._say("compared.here", where=self._where(cells), what=what)
-        there = self._variants.beside(others, cells)
-        return self._say(key, where=self._where(cells), what=what, there=there, runs=sum(spared.values()))
+        """Say in which cells a problem occurred, and in how many runs of the other cells it did not."""
+        where = self._describe_cells(cells)
+        unaffected_cells = [cell for cell, runs in unaffected_runs.items() if runs]
+        if not unaffected_cells:
+            return self._say("compared.here", where=where, what=problem)
+        elsewhere = self._variants.describe_further_cells(unaffected_cells, cells)
+        return self._say(key, where=where, what=problem, there=elsewhere, runs=sum(unaffected_runs.values()))
 
-    def _gaps(self) -> Iterator[str]:
+    def _describe_missing_results(self) -> Iterator[str]:
+        """Describe the runs that never started, and the required checks that were not tested."""
         summary = self._summary
         if summary.left_over:
             yield self._say("comparison.unfinished", count=summary.runs, total=summary.runs + summary.left_over)
-        untested = [
-            check.id
-            for check in summary.checks
-            if check.needed and any(part.verdict == "not-tested" and part.untested for part in check.cells)
-        ]
-        if untested:
-            yield self._say("compared.untested", checks=self._variants.some(untested))
 
-    # ---- what differs ---------------------------------------------------------------------------
+        untested_ids = [check.id for check in summary.checks if check.needed and _is_untested_somewhere(check)]
+        if untested_ids:
+            yield self._say("compared.untested", checks=self._variants.join_with_and(untested_ids))
 
-    def _outcomes(self) -> Iterator[str]:
-        """Steps and motions that end one way in every run of some cells, and another way in others."""
-        ends: dict[str, dict[str, set[str]]] = {}
-        for check in self._summary.checks:
-            for part in check.cells if check.outcome else ():
-                if part.held and not part.broke and not part.untested:
-                    ends.setdefault(check.about, {}).setdefault(check.outcome, set()).add(part.cell)
-        for caption, by_outcome in ends.items():
+    # ---- differences ----------------------------------------------------------------------------
+
+    def _describe_differing_outcomes(self) -> Iterator[str]:
+        """Describe steps and motions that have one outcome in every run of some cells, and another in other cells."""
+        for caption, cells_by_outcome in self._group_cells_by_outcome().items():
+            if len(cells_by_outcome) < 2 or set.intersection(*cells_by_outcome.values()):
+                continue
+
             step = translated(caption, self._words.language)
-            if len(by_outcome) > 1 and not set.intersection(*by_outcome.values()):
-                among = set.union(*by_outcome.values())
-                told = tuple(
-                    self._say("compared.ends", outcome=outcome, where=self._where(cells, among))
-                    for outcome, cells in by_outcome.items()
-                )
-                said = format_fact(told, "s", self._words.language)
-                if len(among) == len(self._cells):
-                    yield self._say("compared.step", step=step, ends=said)
-                else:
-                    yield self._say("compared.step-under", step=step, where=self._where(among), ends=said)
-
-    def _main_difference(self) -> Iterator[str]:
-        """The file names first what it asks about: the first axis and figure with a large difference, else any."""
-        axes, figures = [*(axis.key for axis in self._summary.axes), ""], self._summary.figures
-        found = [(contrast, shift) for contrast in self._contrasts for shift in contrast.shifts]
-        if large := [one for one in found if one[1].size >= _LARGE]:
-            contrast, main = min(
-                large, key=lambda one: (axes.index(one[0].axis), figures.index(one[1].figure), -one[1].size)
+            step_cells = set.union(*cells_by_outcome.values())
+            clauses = tuple(
+                self._say("compared.ends", outcome=outcome, where=self._describe_cells(cells, step_cells))
+                for outcome, cells in cells_by_outcome.items()
             )
-        elif found:
-            contrast, main = max(found, key=lambda one: one[1].size)
-        else:
+            outcomes = format_fact(clauses, "s", self._words.language)
+            if len(step_cells) == len(self._cells):
+                yield self._say("compared.step", step=step, ends=outcomes)
+            else:
+                yield self._say("compared.step-under", step=step, where=self._describe_cells(step_cells), ends=outcomes)
+
+    def _group_cells_by_outcome(self) -> dict[str, dict[str, set[str]]]:
+        """Map each step's caption, then each expected outcome, to the cells in which every run had that outcome."""
+        groups: dict[str, dict[str, set[str]]] = {}
+        for check in self._summary.checks:
+            if not check.outcome:
+                continue
+            for result in check.cells:
+                if result.held and not result.broke and not result.untested:
+                    groups.setdefault(check.about, {}).setdefault(check.outcome, set()).add(result.cell)
+        return groups
+
+    def _describe_main_difference(self) -> Iterator[str]:
+        """Describe the most relevant difference in a metric, with the largest other one between the same variants.
+
+        A scenario lists first what it is about, so large differences are ranked by the order of its axes and metrics.
+        If none is large, the largest is chosen.
+        """
+        candidates = [(contrast, shift) for contrast in self._contrasts for shift in contrast.shifts]
+        if not candidates:
             return
-        others = sorted((shift for shift in contrast.shifts if shift is not main), key=lambda shift: -shift.size)
-        yield self._contrast(contrast, [main, *others[:1]], ())
+        axis_keys = [*(axis.key for axis in self._summary.axes), ""]
 
-    def _contrast(self, contrast: Contrast, shifts: Sequence[Shift], same: Sequence[FigureTold]) -> str:
-        clauses = [self._shift(contrast, shift) for shift in shifts]
-        if same:
-            clauses.append(self._say("compared.same", figures=self._figures(same)))
-        said = format_fact(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
-        pair = self._pair(contrast)
-        doubtful = [shift.seeds for shift in shifts if not shift.is_significant]
-        doubt = self._say("compared.doubt", seeds=min(doubtful)) if doubtful else ""
-        return self._words.sentences(self._say("compared.contrast", pair=pair, differences=said), doubt)
+        def rank(candidate: tuple[Contrast, Shift]) -> tuple[int, int, float]:
+            contrast, shift = candidate
+            return axis_keys.index(contrast.axis), self._summary.figures.index(shift.figure), -shift.size
 
-    def _shift(self, contrast: Contrast, shift: Shift) -> str:
-        figure, ratios = figure_name(shift.figure, self._words), shift.ratios
-        if not ratios:
-            after, before = (
-                amount_range(min(values), max(values), shift.figure.unit, self._words)
-                for values in (shift.after, shift.before)
-            )
-            said = self._say("compared.instead", figure=figure, after=after, before=before)
-        elif all(_CLOSE[0] < ratio < _CLOSE[1] for ratio in ratios):
-            shares = [self._words.units(f"{_short(100 * by)} %") for by in sorted(abs(ratio - 1) for ratio in ratios)]
-            said = self._say(
-                "compared.higher" if ratios[0] > 1 else "compared.lower", figure=figure, share=self._span(shares)
-            )
+        large_candidates = [(contrast, shift) for contrast, shift in candidates if shift.size >= _LARGE_SHIFT_SIZE]
+        if large_candidates:
+            main_contrast, main_shift = min(large_candidates, key=rank)
         else:
-            said = self._say("compared.times", figure=figure, ratio=self._span([_ratio(ratio) for ratio in ratios]))
-        if len(shift.cells) == len(contrast.cells):
-            return said
-        return self._say("compared.only-under", what=said, where=self._where(shift.cells, contrast.cells))
+            main_contrast, main_shift = max(candidates, key=lambda candidate: candidate[1].size)
 
-    def _span(self, ascending: Sequence[str]) -> str:
-        low, high = ascending[0], ascending[-1]
+        other_shifts = [shift for shift in main_contrast.shifts if shift is not main_shift]
+        other_shifts.sort(key=lambda shift: -shift.size)
+        yield self._describe_contrast(main_contrast, [main_shift, *other_shifts[:1]], ())
+
+    def _describe_contrast(
+        self, contrast: Contrast, shifts: Sequence[Shift], equal_metrics: Sequence[FigureTold]
+    ) -> str:
+        """Describe how two variants differ, with a warning if a difference is not statistically significant."""
+        clauses = [self._describe_shift(contrast, shift) for shift in shifts]
+        if equal_metrics:
+            clauses.append(self._say("compared.same", figures=self._name_metrics(equal_metrics)))
+        differences = format_fact(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
+        sentence = self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
+
+        insignificant_seed_counts = [shift.seeds for shift in shifts if not shift.is_significant]
+        warning = self._say("compared.doubt", seeds=min(insignificant_seed_counts)) if insignificant_seed_counts else ""
+        return self._words.sentences(sentence, warning)
+
+    def _describe_shift(self, contrast: Contrast, shift: Shift) -> str:
+        """Describe the change of one metric, and name its cells unless it occurs in all cells of the contrast."""
+        clause = self._describe_shift_size(shift)
+        if len(shift.cells) == len(contrast.cells):
+            return clause
+        return self._say("compared.only-under", what=clause, where=self._describe_cells(shift.cells, contrast.cells))
+
+    def _describe_shift_size(self, shift: Shift) -> str:
+        """Express a change in per cent, as a factor, or, where there is no ratio, by the values before and after."""
+        metric_name = figure_name(shift.figure, self._words)
+        ratios = shift.ratios
+        if not ratios:
+            after = amount_range(min(shift.after), max(shift.after), shift.figure.unit, self._words)
+            before = amount_range(min(shift.before), max(shift.before), shift.figure.unit, self._words)
+            return self._say("compared.instead", figure=metric_name, after=after, before=before)
+
+        min_ratio, max_ratio = _PER_CENT_RATIO_RANGE
+        if all(min_ratio < ratio < max_ratio for ratio in ratios):
+            changes = sorted(abs(ratio - 1) for ratio in ratios)
+            shares = [self._words.units(f"{_format_per_cent(100 * change)} %") for change in changes]
+            key = "compared.higher" if ratios[0] > 1 else "compared.lower"
+            return self._say(key, figure=metric_name, share=self._format_range(shares))
+
+        factors = [_format_ratio(ratio) for ratio in ratios]
+        return self._say("compared.times", figure=metric_name, ratio=self._format_range(factors))
+
+    def _format_range(self, ascending_values: Sequence[str]) -> str:
+        low, high = ascending_values[0], ascending_values[-1]
         return low if low == high else self._say("compared.span", low=low, high=high)
 
     # ---- names ----------------------------------------------------------------------------------
 
-    def _figures(self, figures: Sequence[FigureTold]) -> str:
-        return format_fact(tuple(figure_name(one, self._words) for one in figures), "and", self._words.language)
+    def _name_metrics(self, metrics: Sequence[FigureTold]) -> str:
+        names = tuple(figure_name(metric, self._words) for metric in metrics)
+        return format_fact(names, "and", self._words.language)
 
-    def _pair(self, contrast: Contrast) -> str:
+    def _name_pair(self, contrast: Contrast) -> str:
         if contrast.axis:
-            after, before = (self._variants.of_axis(contrast.axis, [one]) for one in (contrast.after, contrast.before))
+            after = self._variants.name_variants(contrast.axis, [contrast.after])
+            before = self._variants.name_variants(contrast.axis, [contrast.before])
         else:
-            after = self._variants.of_cell(contrast.after, unlike=contrast.before)
-            before = self._variants.of_cell(contrast.before, unlike=contrast.after)
+            after = self._variants.name_cell(contrast.after, unlike=contrast.before)
+            before = self._variants.name_cell(contrast.before, unlike=contrast.after)
         return self._say("compared.instead-of", after=after, before=before)
 
 
-def _short(value: float) -> str:
-    """Whole from 1 on, else one significant digit."""
-    return f"{value:.0f}" if value >= 1 else f"{float(f'{value:.1g}'):f}".rstrip("0").rstrip(".")
+def _format_per_cent(value: float) -> str:
+    """Round to an integer, or to one significant digit below 1."""
+    return f"{value:.0f}" if value >= 1 else _format_significant(value, 1)
 
 
-def _ratio(value: float) -> str:
-    """Two significant digits, and every whole one."""
-    return f"{value:,.0f}" if value >= 10 else f"{float(f'{value:.2g}'):f}".rstrip("0").rstrip(".")
+def _format_ratio(value: float) -> str:
+    """Round to an integer, or to two significant digits below 10."""
+    return f"{value:,.0f}" if value >= 10 else _format_significant(value, 2)
+
+
+def _format_significant(value: float, digits: int) -> str:
+    """Round to significant digits, and write the result without an exponent or trailing zeros."""
+    rounded = float(f"{value:.{digits}g}")
+    return f"{rounded:f}".rstrip("0").rstrip(".")

@@ -1,9 +1,14 @@
-"""Builds the summary of a comparison: counts with exact bounds, estimates with intervals, differences."""
+"""Builds the summary of a comparison from its finished runs.
+
+The summary has the counts of each check with exact binomial bounds, the metrics with confidence intervals, and their
+differences between cells. A cell is one combination of variants. `summary` defines the structs.
+"""
 
 import hashlib
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from math import fsum
 
 from msgspec.structs import replace
@@ -58,16 +63,21 @@ INTERVAL = "BCa bootstrap over runs, widened for few runs, {resamples:,} resampl
 def comparison_summary(
     comparison: Comparison, *, figures: Sequence[Compared] | None = None, baseline: str | None = None, beside: str = ""
 ) -> ComparisonSummary:
-    """The summary of a comparison, with its own figures and baseline or others. Equal arguments, equal bytes."""
-    scenario, comparing = comparison.scenario, comparison.comparing
-    bootstrap = Bootstrap(scenario.seed, comparing.confidence, comparing.resamples)
-    weighed = weigh(
+    """Summarize a comparison, optionally with other metrics (`figures`) or another baseline than its own.
+
+    The result is deterministic. `beside` names the folder of an earlier, different comparison of the same name.
+    """
+    scenario = comparison.scenario
+    settings = comparison.comparing
+    bootstrap = Bootstrap(scenario.seed, settings.confidence, settings.resamples)
+    estimates = weigh(
         {name: comparison.runs_of(name) for name in comparison.cells},
-        comparing.figures if figures is None else figures,
+        settings.figures if figures is None else figures,
         comparison.baseline if baseline is None else baseline,
         bootstrap,
     )
-    expected = {one.id: one for one in every_expectation(comparison.cells.values())}
+
+    expectations = {expectation.id: expectation for expectation in every_expectation(comparison.cells.values())}
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
     summary = ComparisonSummary(
         schema=FORMAT,
@@ -80,24 +90,24 @@ def comparison_summary(
         ended=comparison.ended,
         runs=len(comparison.runs),
         left_over=comparison.left_over,
-        axes=tuple(_axis(comparison, axis) for axis in comparing.axes),
-        baseline=weighed.baseline,
-        cells=tuple(_cell(comparison, name, cell) for name, cell in comparison.cells.items()),
-        checks=tuple(_check(check, expected.get(check.id), captions) for check in comparison.checks),
-        figures=figures_told(weighed),
-        only=tuple(_only(comparison, weighed, bootstrap)),
-        warm_up=_warm_up(comparison),
-        confidence=float(comparing.confidence),
-        interval=INTERVAL.format(resamples=comparing.resamples),
-        runs_sha256=_over(comparison.runs),
+        axes=tuple(_summarize_axis(comparison, axis) for axis in settings.axes),
+        baseline=estimates.baseline,
+        cells=tuple(_summarize_cell(comparison, name, cell) for name, cell in comparison.cells.items()),
+        checks=tuple(_summarize_check(check, expectations.get(check.id), captions) for check in comparison.checks),
+        figures=figures_told(estimates),
+        only=tuple(_list_single_axis_effects(comparison, estimates, bootstrap)),
+        warm_up=_summarize_warm_up(comparison),
+        confidence=float(settings.confidence),
+        interval=INTERVAL.format(resamples=settings.resamples),
+        runs_sha256=_hash_runs(comparison.runs),
         beside=beside,
-        questions=tuple(_questions(comparison)),
+        questions=tuple(_summarize_questions(comparison)),
     )
     return replace(summary, answer=answer_of(summary))
 
 
 def compared_from(comparison: Comparison) -> ComparedFrom:
-    """The inputs that determine this comparison."""
+    """Collect the inputs that determine this comparison."""
     scenario = comparison.scenario
     return ComparedFrom(
         scenario=scenario.name,
@@ -112,65 +122,110 @@ def compared_from(comparison: Comparison) -> ComparedFrom:
     )
 
 
-def figures_told(weighed: Estimates) -> tuple[FigureTold, ...]:
-    """Every figure with its cells and its differences to the baseline."""
-    return tuple(
-        FigureTold(
-            name=figure.name,
-            metric=figure.metric,
-            stat=figure.stat,
-            unit=ANY_METRIC[figure.metric].stored_unit,
-            definition=ANY_METRIC[figure.metric].definition,
-            source=ANY_METRIC[figure.metric].source,
-            cells=tuple(_figure(one) for one in weighed.by_cell if one.figure == figure),
-            differences=tuple(_difference(one) for one in weighed.differences if one.figure == figure),
-        )
-        for figure in weighed.figures
+def figures_told(estimates: Estimates) -> tuple[FigureTold, ...]:
+    """Summarize each metric, with its estimate in every cell and its differences from the baseline."""
+    return tuple(_summarize_metric(metric, estimates) for metric in estimates.figures)
+
+
+def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
+    declaration = ANY_METRIC[metric.metric]
+    cell_estimates = [estimate for estimate in estimates.by_cell if estimate.figure == metric]
+    metric_differences = [difference for difference in estimates.differences if difference.figure == metric]
+    return FigureTold(
+        name=metric.name,
+        metric=metric.metric,
+        stat=metric.stat,
+        unit=declaration.stored_unit,
+        definition=declaration.definition,
+        source=declaration.source,
+        cells=tuple(map(_summarize_metric_in_cell, cell_estimates)),
+        differences=tuple(map(_summarize_difference, metric_differences)),
     )
 
 
 def runs_text(runs: Runs) -> str:
-    """As files write it: `all`, `at least 1`, `at least 95 %`."""
+    """Format in how many runs a check must hold, as scenario files write it: `all`, `at least 1`, `at least 95 %`."""
     if runs.is_all:
         return "all"
-    return f"at least {share_text(runs.share) if runs.least is None else runs.least}"
+    minimum = share_text(runs.share) if runs.least is None else runs.least
+    return f"at least {minimum}"
 
 
-def _axis(comparison: Comparison, axis: Axis) -> AxisTold:
-    """A sweep makes up the names of its variants, so their values label them: `network.loss = 0.5 %`."""
-    names, labels = {name: dict(cell.cell)[axis.key] for name, cell in comparison.cells.items()}, {}
-    if any(one.startswith(f"variants.{axis.key}=") for one in comparison.scenario.overrides):
-        every = settings_of(comparison.scenario, comparison.cells)
-        swept = {path: values for path, values in every.items() if path.partition(".")[0] == axis.key}
-        if swept not in ({axis.key: names}, {"consensus.model": names}):
-            labels = {names[cell]: ", ".join(f"{path} = {one[cell]}" for path, one in swept.items()) for cell in names}
-    return AxisTold(axis.key, tuple(dict.fromkeys(names.values())), labels | dict(axis.labels))
+def _summarize_axis(comparison: Comparison, axis: Axis) -> AxisTold:
+    variant_by_cell = {name: dict(cell.cell)[axis.key] for name, cell in comparison.cells.items()}
+    labels = _label_swept_variants(comparison, axis, variant_by_cell) | dict(axis.labels)
+    return AxisTold(axis.key, tuple(dict.fromkeys(variant_by_cell.values())), labels)
 
 
-def _questions(comparison: Comparison) -> Iterator[QuestionTold]:
-    """In the order of the file. A question that reads differently in some runs, for example by its day, is another."""
-    found: dict[object, list[tuple[int, FinishedRun, Replied]]] = {}
+def _label_swept_variants(comparison: Comparison, axis: Axis, variant_by_cell: dict[str, str]) -> dict[str, str]:
+    """Label the variants of a sweep by their values, such as `network.loss = 0.5 %`, as their names are generated.
+
+    Return no labels if the axis is not swept, or if the names already are the values.
+    """
+    is_swept = any(override.startswith(f"variants.{axis.key}=") for override in comparison.scenario.overrides)
+    if not is_swept:
+        return {}
+
+    all_settings = settings_of(comparison.scenario, comparison.cells)
+    swept_settings = {path: values for path, values in all_settings.items() if path.partition(".")[0] == axis.key}
+    if swept_settings in ({axis.key: variant_by_cell}, {"consensus.model": variant_by_cell}):
+        return {}
+
+    labels = {}
+    for cell, variant in variant_by_cell.items():
+        labels[variant] = ", ".join(f"{path} = {values[cell]}" for path, values in swept_settings.items())
+    return labels
+
+
+def _summarize_questions(comparison: Comparison) -> Iterator[QuestionTold]:
+    """Yield each question with the replies of all runs, in the order of the scenario file.
+
+    A question whose text differs between runs, for example in its date, counts as several questions.
+    """
+    replies_by_question: dict[object, list[tuple[FinishedRun, Replied]]] = {}
+    positions: dict[object, int] = {}
     for run in comparison.runs:
-        for place, reply in enumerate(run.replies):
-            found.setdefault((reply.question, *reply.slots.values()), []).append((place, run, reply))
-    for every in sorted(found.values(), key=lambda some: max(place for place, _, _ in some)):
-        first, given = every[0][2], [(run, reply) for _, run, reply in every]
-        if first.kind == "metric" and first.slots["name"] in WINDOW_RULES:  # one shared ledger has no window
-            none = replace(first, value=0, answer=make_literal_clause("0").stored())
-            given = [(run, none) for run in comparison.runs if not comparison.cells[run.cell].ledgers] + given
-        replies: dict[object, ReplyInCell] = {}
-        for run, reply in given:
-            key = (run.cell, json.dumps(reply.value, sort_keys=True), reply.answer)
-            seeds = (*replies[key].seeds, run.seed) if key in replies else (run.seed,)
-            replies[key] = ReplyInCell(cell=run.cell, seeds=seeds, value=reply.value, answer=reply.answer)
-        unit = ANY_METRIC[first.slots["name"]].stored_unit if first.kind == "metric" else ""
-        yield QuestionTold(
-            kind=first.kind, slots=first.slots, question=first.question, unit=unit, replies=tuple(replies.values())
-        )
+        for position, reply in enumerate(run.replies):
+            key = (reply.question, *reply.slots.values())
+            replies_by_question.setdefault(key, []).append((run, reply))
+            positions[key] = max(position, positions.get(key, 0))
+
+    for question_key in sorted(replies_by_question, key=positions.__getitem__):
+        yield _summarize_question(comparison, replies_by_question[question_key])
 
 
-def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
+def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun, Replied]]) -> QuestionTold:
+    _, first_reply = replies[0]
+    is_about_metric = first_reply.kind == "metric"
+    if is_about_metric and first_reply.slots["name"] in WINDOW_RULES:
+        # A single shared ledger has no such window, so its runs count as zero.
+        zero_reply = replace(first_reply, value=0, answer=make_literal_clause("0").stored())
+        zero_replies = [(run, zero_reply) for run in comparison.runs if not comparison.cells[run.cell].ledgers]
+        replies = zero_replies + replies
+
+    return QuestionTold(
+        kind=first_reply.kind,
+        slots=first_reply.slots,
+        question=first_reply.question,
+        unit=ANY_METRIC[first_reply.slots["name"]].stored_unit if is_about_metric else "",
+        replies=_merge_equal_replies(replies),
+    )
+
+
+def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tuple[ReplyInCell, ...]:
+    """Merge the runs of a cell that gave the same reply into one entry with all their seeds."""
+    merged: dict[object, ReplyInCell] = {}
+    for run, reply in replies:
+        key = (run.cell, json.dumps(reply.value, sort_keys=True), reply.answer)
+        earlier_seeds = merged[key].seeds if key in merged else ()
+        seeds = (*earlier_seeds, run.seed)
+        merged[key] = ReplyInCell(cell=run.cell, seeds=seeds, value=reply.value, answer=reply.answer)
+    return tuple(merged.values())
+
+
+def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
     runs = comparison.runs_of(name)
+    cautions = dict.fromkeys(model_caution(ledger.consensus.name) for ledger in ledgers_of(cell))
     return CellTold(
         name=name,
         choice=dict(cell.cell),
@@ -181,48 +236,71 @@ def _cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
         model=models_of(cell),
         governance=cell.governance.model,
         promise=promise_of_models(cell),
-        caution=" ".join(dict.fromkeys(model_caution(one.consensus.name) for one in ledgers_of(cell))),
+        caution=" ".join(cautions),
         resolved_sha256=data_of(cell),
-        lock_holes=sum(any(one.told and one.told["say"] == "one-title.lock" for one in run.findings) for run in runs),
+        lock_holes=sum(_has_title_doubled_by_lock(run) for run in runs),
         stalled=sum(run.stalled for run in runs),
-        overload=_overload([run.overload for run in runs if run.overload]),
+        overload=_summarize_overload([run.overload for run in runs if run.overload]),
     )
 
 
-def _overload(found: Sequence[Overload]) -> OverloadTold | None:
-    if not found:
+def _has_title_doubled_by_lock(run: FinishedRun) -> bool:
+    """Return whether a hash time lock left a right with two titles in this run."""
+    return any(finding.told and finding.told["say"] == "one-title.lock" for finding in run.findings)
+
+
+def _summarize_overload(overloads: Sequence[Overload]) -> OverloadTold | None:
+    """Average over the overloaded runs of a cell. Return None if there are none."""
+    if not overloads:
         return None
+    run_count = len(overloads)
     return OverloadTold(
-        runs=len(found),
-        offered=fsum(one.per_second(one.offered) for one in found) / len(found),
-        finished=fsum(one.per_second(one.finished) for one in found) / len(found),
-        queued=sum(one.queued for one in found) / len(found),
+        runs=run_count,
+        offered=fsum(overload.per_second(overload.offered) for overload in overloads) / run_count,
+        finished=fsum(overload.per_second(overload.finished) for overload in overloads) / run_count,
+        queued=sum(overload.queued for overload in overloads) / run_count,
     )
 
 
-def _check(check: Check, expectation: Expectation | None, captions: Mapping[str, str]) -> CheckTold:
-    # A guarantee that the file names for some cells has the same id as the built-in one in the other cells.
-    written = None if check.built_in else expectation
-    about, outcome = (check.id, "") if written is None else _about(written, captions)
-    return CheckTold(
+def _summarize_check(check: Check, expectation: Expectation | None, captions: Mapping[str, str]) -> CheckTold:
+    build_summary = partial(
+        CheckTold,
         id=check.id,
-        kind="always" if written is None else written.kind,
-        severity=("must" if check.needed else "should") if written is None else written.severity,
         needed=check.needed,
         built_in=check.built_in,
         runs=runs_text(check.runs),
         verdict=check.word,
-        required=str(promise_of(check.id)) if written is None else written.required,
-        why="" if written is None else written.why,
-        workstream="" if written is None else written.workstream,
-        line=0 if written is None else written.line,
-        cells=tuple(_check_in(part) for part in check.cells),
-        about=about,
+        cells=tuple(_summarize_check_in_cell(tally) for tally in check.cells),
+    )
+
+    # A guarantee that the file names for some cells has the same id as the built-in one in the other cells.
+    if check.built_in or expectation is None:
+        return build_summary(
+            kind="always",
+            severity="must" if check.needed else "should",
+            required=str(promise_of(check.id)),
+            why="",
+            workstream="",
+            line=0,
+            about=check.id,
+            outcome="",
+        )
+
+    subject, outcome = _find_subject_and_outcome(expectation, captions)
+    return build_summary(
+        kind=expectation.kind,
+        severity=expectation.severity,
+        required=expectation.required,
+        why=expectation.why,
+        workstream=expectation.workstream,
+        line=expectation.line,
+        about=subject,
         outcome=outcome,
     )
 
 
-def _about(expectation: Expectation, captions: Mapping[str, str]) -> tuple[str, str]:
+def _find_subject_and_outcome(expectation: Expectation, captions: Mapping[str, str]) -> tuple[str, str]:
+    """Return the guarantee or the step that an expectation is about, and the step's expected outcome, or blanks."""
     match expectation.check:
         case Always(guarantee):
             return guarantee, ""
@@ -232,115 +310,133 @@ def _about(expectation: Expectation, captions: Mapping[str, str]) -> tuple[str, 
             return "", ""
 
 
-def _check_in(part: InCell) -> CheckInCell:
-    found = bounds(Count(len(part.broke), part.tested))
+def _summarize_check_in_cell(tally: InCell) -> CheckInCell:
+    failure_bounds = bounds(Count(len(tally.broke), tally.tested))
+    example = ""
+    if tally.example is not None:
+        seed, finding = tally.example
+        example = f"seed {seed}: {finding.observed}"
+
     return CheckInCell(
-        cell=part.cell,
-        verdict=part.word,
-        held=len(part.held),
-        broke=len(part.broke),
-        untested=len(part.untested),
-        idle=len(part.idle),
-        left_over=len(part.left_over),
-        at_most=None if found is None else float(found.high),
-        bound="" if found is None else sentence(found),
-        broke_seeds=part.broke,
-        untested_seeds=part.untested,
-        example="" if part.example is None else f"seed {part.example[0]}: {part.example[1].observed}",
+        cell=tally.cell,
+        verdict=tally.word,
+        held=len(tally.held),
+        broke=len(tally.broke),
+        untested=len(tally.untested),
+        idle=len(tally.idle),
+        left_over=len(tally.left_over),
+        at_most=None if failure_bounds is None else float(failure_bounds.high),
+        bound="" if failure_bounds is None else sentence(failure_bounds),
+        broke_seeds=tally.broke,
+        untested_seeds=tally.untested,
+        example=example,
     )
 
 
-def _figure(one: CellFigure) -> FigureInCell:
-    precision = one.precision if isinstance(one.precision, Precision) else None
+def _summarize_metric_in_cell(cell_metric: CellFigure) -> FigureInCell:
+    precision = cell_metric.precision if isinstance(cell_metric.precision, Precision) else None
+    statistics = cell_metric.summary
     return FigureInCell(
-        cell=one.cell,
-        runs=one.summary.samples,
-        mean=_spread(one.estimate),
-        median=_number(one.summary.median),
-        least=_number(one.summary.least),
-        greatest=_number(one.summary.greatest),
-        deviation=one.summary.deviation,
+        cell=cell_metric.cell,
+        runs=statistics.samples,
+        mean=_summarize_estimate(cell_metric.estimate),
+        median=_to_optional_number(statistics.median),
+        least=_to_optional_number(statistics.least),
+        greatest=_to_optional_number(statistics.greatest),
+        deviation=statistics.deviation,
         half_width=None if precision is None else float(precision.relative_half_width),
         more_runs=None if precision is None else precision.more_runs,
-        without=one.without,
+        without=cell_metric.without,
     )
 
 
-def _difference(one: Difference) -> DifferenceTold:
+def _summarize_difference(difference: Difference) -> DifferenceTold:
+    paired = difference.paired
     return DifferenceTold(
-        cell=one.cell,
-        baseline=one.baseline,
-        pairs=len(one.paired.pairs.seeds),
-        mean=_spread(one.paired.difference),
-        p=None if one.paired.test is None else float(one.paired.test.p),
-        adjusted_p=None if one.adjusted_p is None else float(one.adjusted_p),
-        unpaired=one.paired.pairs.unpaired,
+        cell=difference.cell,
+        baseline=difference.baseline,
+        pairs=len(paired.pairs.seeds),
+        mean=_summarize_estimate(paired.difference),
+        p=None if paired.test is None else float(paired.test.p),
+        adjusted_p=None if difference.adjusted_p is None else float(difference.adjusted_p),
+        unpaired=paired.pairs.unpaired,
     )
 
 
-def _spread(found: Estimate) -> Spread:
-    if isinstance(found.interval, NoAnswer):
-        return Spread(value=_number(found.value), low=None, high=None, no_interval=found.interval.why.value)
-    return Spread(
-        value=_number(found.value), low=number(found.interval.low), high=number(found.interval.high), no_interval=""
-    )
+def _summarize_estimate(estimate: Estimate) -> Spread:
+    value = _to_optional_number(estimate.value)
+    interval = estimate.interval
+    if isinstance(interval, NoAnswer):
+        return Spread(value=value, low=None, high=None, no_interval=interval.why.value)
+    return Spread(value=value, low=number(interval.low), high=number(interval.high), no_interval="")
 
 
-def _number(exact: Fraction | None) -> Number | None:
-    return None if exact is None else number(exact)
+def _to_optional_number(value: Fraction | None) -> Number | None:
+    return None if value is None else number(value)
 
 
-def _only(comparison: Comparison, weighed: Estimates, bootstrap: Bootstrap) -> Iterator[OnlyOne]:
-    """For every axis: from the baseline's variant to each other one, with the same variants of the other axes."""
+def _list_single_axis_effects(comparison: Comparison, estimates: Estimates, bootstrap: Bootstrap) -> Iterator[OnlyOne]:
+    """Yield the change of each metric when one axis moves from the baseline's variant and the other axes stay fixed."""
     choices = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
-    start = choices[weighed.baseline]
-    changes = [
+    baseline_choice = choices[estimates.baseline]
+    cell_pairs = [
         (axis.key, before, after)
         for axis in comparison.comparing.axes
-        for before, after in _changes(choices, axis.key, start[axis.key])
+        for before, after in _pair_cells_along_axis(choices, axis.key, baseline_choice[axis.key])
     ]
-    # Against the baseline they were worked out already.
-    others = [(figure, after, before) for _, before, after in changes for figure in weighed.figures]
-    others = [one for one in others if one[2] != weighed.baseline]
-    values = {(one.figure, one.cell): one.values for one in weighed.by_cell}
-    known = {(one.figure, one.cell, one.baseline): one for one in weighed.differences}
-    known.update(zip(others, differences(values, others, bootstrap), strict=True))
-    for axis, before, after in changes:
-        for figure in weighed.figures:
+
+    # The differences from the baseline cell are already known; compute only the others.
+    known_differences = {
+        (difference.figure, difference.cell, difference.baseline): difference for difference in estimates.differences
+    }
+    missing_keys = [
+        (metric, after, before)
+        for _, before, after in cell_pairs
+        if before != estimates.baseline
+        for metric in estimates.figures
+    ]
+    values = {(estimate.figure, estimate.cell): estimate.values for estimate in estimates.by_cell}
+    known_differences.update(zip(missing_keys, differences(values, missing_keys, bootstrap), strict=True))
+
+    for axis_key, before, after in cell_pairs:
+        for metric in estimates.figures:
             yield OnlyOne(
-                axis=axis,
-                before=choices[before][axis],
-                after=choices[after][axis],
-                same={key: variant for key, variant in choices[after].items() if key != axis},
-                figure=figure.name,
-                change=_difference(known[figure, after, before]),
+                axis=axis_key,
+                before=choices[before][axis_key],
+                after=choices[after][axis_key],
+                same={key: variant for key, variant in choices[after].items() if key != axis_key},
+                figure=metric.name,
+                change=_summarize_difference(known_differences[metric, after, before]),
             )
 
 
-def _changes(choices: Mapping[str, Mapping[str, str]], axis: str, start: str) -> Iterator[tuple[str, str]]:
+def _pair_cells_along_axis(
+    choices: Mapping[str, Mapping[str, str]], axis: str, baseline_variant: str
+) -> Iterator[tuple[str, str]]:
+    """Yield the pairs of cells (before, after) that differ only on this axis, where `before` has `baseline_variant`."""
     for after, choice in choices.items():
-        if choice[axis] == start:
+        if choice[axis] == baseline_variant:
             continue
-        wanted = {**choice, axis: start}
-        before = next((name for name, other in choices.items() if other == wanted), None)
+        partner_choice = {**choice, axis: baseline_variant}
+        before = next((name for name, candidate in choices.items() if candidate == partner_choice), None)
         if before is not None:
             yield before, after
 
 
-def _warm_up(comparison: Comparison) -> WarmUp:
-    lengths = [run.warm_up_us for run in comparison.runs] or [0]
+def _summarize_warm_up(comparison: Comparison) -> WarmUp:
+    lengths_us = [run.warm_up_us for run in comparison.runs] or [0]
     return WarmUp(
         stated_us=comparison.comparing.warm_up_us,
-        least_us=min(lengths),
-        greatest_us=max(lengths),
+        least_us=min(lengths_us),
+        greatest_us=max(lengths_us),
         settled=sum(run.settled is True for run in comparison.runs),
         unsettled=sum(run.settled is False for run in comparison.runs),
     )
 
 
-def _over(runs: Iterable[FinishedRun]) -> str:
-    """Live runs have no trace digest, so their stored record is hashed instead."""
-    whole = hashlib.sha256()
+def _hash_runs(runs: Iterable[FinishedRun]) -> str:
+    """Hash the cell, seed and trace digest of every run. A live run has no trace digest, so its record is hashed."""
+    digest = hashlib.sha256()
     for run in runs:
-        whole.update(f"{run.cell} {run.seed} {run.trace_sha256 or record_sha256(run)}\n".encode())
-    return whole.hexdigest()
+        digest.update(f"{run.cell} {run.seed} {run.trace_sha256 or record_sha256(run)}\n".encode())
+    return digest.hexdigest()

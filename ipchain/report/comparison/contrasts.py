@@ -1,10 +1,10 @@
-"""Which figures differ between two variants of an axis, while the other axes stay.
+"""Decides which metrics of a comparison differ between two variants of one axis, with the other axes held fixed.
 
-A figure differs if its paired test is significant after Holm's adjustment over all contrasts. Few seeds cannot reach
-that. Then it differs, with doubt, if every run of one cell lies beyond every run of the other and the means are 5 %
-apart (shares: one point). Anything else is left open: a difference that was not shown is never called absent.
+A metric differs if its paired test is significant after Holm's adjustment over all contrasts. With few seeds no test
+can be. The metric then still differs, with a warning, if the runs of the two cells do not overlap and the means are 5 %
+apart (for shares: one percentage point). Any other difference is inconclusive ("open"), and is never called absent.
 
-Not here: the tests (`ipchain.metrics`), and the sentences (`answer`).
+`ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -16,15 +16,18 @@ from ipchain.metrics.paired_difference import holm
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
 from ipchain.scenario.sections.metric_words import WITH_FRAMES
 
-_NOTABLE_RATIO: Final = 0.05
-_NOTABLE_SHARE: Final = 0.01
+_MIN_RELATIVE_DIFFERENCE: Final = 0.05
+_MIN_SHARE_DIFFERENCE: Final = 0.01
 _BOUNDED_UNITS: Final = frozenset({"share", "kappa"})
-"""Their values are at most 1 and are compared by difference. Kappa may be negative."""
+"""Units whose values are at most 1, and are compared by difference instead of ratio. Kappa may be negative."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shift:
-    """A figure that moves in one direction in `cells`. `before` and `after` are the means, cell by cell."""
+    """A metric (`figure`) that moves in the same direction in all `cells`.
+
+    `before` and `after` hold the means for each cell. `seeds` is the smallest number of paired runs among the cells.
+    """
 
     figure: FigureTold
     cells: tuple[str, ...]
@@ -35,23 +38,26 @@ class Shift:
 
     @property
     def ratios(self) -> tuple[float, ...]:
-        """Ascending. Empty for shares, for kappa and where a mean is zero: a ratio says nothing there."""
+        """The ratios of `after` to `before`, ascending. Empty for shares, for kappa, and if any mean is zero."""
         if self.figure.unit in _BOUNDED_UNITS or not all((*self.before, *self.after)):
             return ()
         return tuple(sorted(after / before for before, after in zip(self.before, self.after, strict=True)))
 
     @property
     def size(self) -> float:
-        """From 0 to 1: the greatest difference over the greater mean; for shares and kappa, the difference."""
-        return max(
-            abs(after - before) / (1 if self.figure.unit in _BOUNDED_UNITS else max(after, before))
-            for before, after in zip(self.before, self.after, strict=True)
-        )
+        """The largest difference relative to the greater mean, from 0 to 1. For shares and kappa it is absolute."""
+        mean_pairs = zip(self.before, self.after, strict=True)
+        if self.figure.unit in _BOUNDED_UNITS:
+            return max(abs(after - before) for before, after in mean_pairs)
+        return max(abs(after - before) / max(after, before) for before, after in mean_pairs)
 
 
 @dataclass(frozen=True, slots=True)
 class Contrast:
-    """The variant `after` against `before`, in `cells`. Without an axis, these are the names of two cells."""
+    """The variant `after` compared with the variant `before` in `cells`. If `axis` is empty, the two are cell names.
+
+    The metrics either differ (`shifts`), are equal (`same`), or are inconclusive (`open`).
+    """
 
     axis: str
     before: str
@@ -62,83 +68,118 @@ class Contrast:
     open: tuple[FigureTold, ...]
 
 
-_Key = tuple[str, str, str]
+_ContrastKey = tuple[str, str, str]
+"""The axis, the variant before, and the variant after."""
+
+_TestedDifference = tuple[DifferenceTold, bool]
+"""A difference, and whether it is significant after Holm's adjustment."""
+
 _Direction = Literal["up", "down", "same", "open"]
 
 
 def contrasts_of(summary: ComparisonSummary) -> tuple[Contrast, ...]:
-    """One contrast for each variant against the baseline's, in the order of the file."""
-    changes = list(_changes(summary))
-    adjusted = holm({str(n): Fraction(told.p) for n, (*_, told) in enumerate(changes) if told.p is not None})
-    level = 1 - Fraction(str(summary.confidence))
-    grouped: dict[_Key, dict[str, list[tuple[DifferenceTold, bool]]]] = {}
-    for number, (key, figure, told) in enumerate(changes):
-        grouped.setdefault(key, {}).setdefault(figure, []).append((told, adjusted.get(str(number), 1) <= level))
-    return tuple(_contrast(key, by_figure, telling_figures(summary)) for key, by_figure in grouped.items())
+    """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
+    differences = list(_list_differences(summary))
+    p_values = {
+        str(index): Fraction(difference.p)
+        for index, (_, _, difference) in enumerate(differences)
+        if difference.p is not None
+    }
+    adjusted_p_values = holm(p_values)
+    significance_level = 1 - Fraction(str(summary.confidence))
+
+    groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
+    for index, (key, metric_name, difference) in enumerate(differences):
+        is_significant = adjusted_p_values.get(str(index), 1) <= significance_level
+        groups.setdefault(key, {}).setdefault(metric_name, []).append((difference, is_significant))
+
+    metrics = telling_figures(summary)
+    return tuple(_build_contrast(key, by_metric, metrics) for key, by_metric in groups.items())
 
 
 def telling_figures(summary: ComparisonSummary) -> list[FigureTold]:
-    """The figures, without bytes that leave out the frames if there are also those that travel."""
-    metrics = {figure.metric for figure in summary.figures}
-    return [figure for figure in summary.figures if WITH_FRAMES.get(figure.metric) not in metrics]
+    """Select the metrics to report: all, except payload bytes where the bytes on the wire were measured too."""
+    metric_names = {metric.metric for metric in summary.figures}
+    return [metric for metric in summary.figures if WITH_FRAMES.get(metric.metric) not in metric_names]
 
 
-def _changes(summary: ComparisonSummary) -> Iterator[tuple[_Key, str, DifferenceTold]]:
-    """The changes of one axis. A cell that no such change reaches is set against the baseline."""
-    for one in summary.only:
-        yield (one.axis, one.before, one.after), one.figure, one.change
-    reached = {one.change.cell for one in summary.only}
-    for figure in summary.figures:
-        for told in figure.differences:
-            if told.cell not in reached:
-                yield ("", told.baseline, told.cell), figure.name, told
+def _list_differences(summary: ComparisonSummary) -> Iterator[tuple[_ContrastKey, str, DifferenceTold]]:
+    """Yield (contrast, metric name, difference) for each change of a single axis.
+
+    A cell that no such change leads to is compared with the baseline instead.
+    """
+    for effect in summary.only:
+        yield (effect.axis, effect.before, effect.after), effect.figure, effect.change
+
+    covered_cells = {effect.change.cell for effect in summary.only}
+    for metric in summary.figures:
+        for difference in metric.differences:
+            if difference.cell not in covered_cells:
+                yield ("", difference.baseline, difference.cell), metric.name, difference
 
 
-def _contrast(
-    key: _Key, by_figure: Mapping[str, Sequence[tuple[DifferenceTold, bool]]], figures: Sequence[FigureTold]
+def _build_contrast(
+    key: _ContrastKey, differences_by_metric: Mapping[str, Sequence[_TestedDifference]], metrics: Sequence[FigureTold]
 ) -> Contrast:
     shifts: list[Shift] = []
-    same: list[FigureTold] = []
-    left_open: list[FigureTold] = []
-    for figure in figures:
-        cells = {cell.cell: cell for cell in figure.cells}
-        found: dict[_Direction, list[tuple[DifferenceTold, bool]]] = {}
-        for told, is_significant in by_figure[figure.name]:
-            direction = _direction(cells[told.baseline], cells[told.cell], told, figure.unit, tested=is_significant)
-            found.setdefault(direction, []).append((told, is_significant))
-        moved = [_shift(figure, cells, some) for direction, some in found.items() if direction in {"up", "down"}]
-        shifts += moved
-        if not moved:
-            (left_open if "open" in found else same).append(figure)
-    changed = tuple(told.cell for told, _ in by_figure[figures[0].name])
-    return Contrast(*key, changed, tuple(shifts), tuple(same), tuple(left_open))
+    equal_metrics: list[FigureTold] = []
+    inconclusive_metrics: list[FigureTold] = []
+    for metric in metrics:
+        estimates = {estimate.cell: estimate for estimate in metric.cells}
+        by_direction: dict[_Direction, list[_TestedDifference]] = {}
+        for difference, is_significant in differences_by_metric[metric.name]:
+            before, after = estimates[difference.baseline], estimates[difference.cell]
+            direction = _find_direction(before, after, difference, metric.unit, is_significant=is_significant)
+            by_direction.setdefault(direction, []).append((difference, is_significant))
+
+        metric_shifts = [
+            _build_shift(metric, estimates, differences)
+            for direction, differences in by_direction.items()
+            if direction in {"up", "down"}
+        ]
+        if metric_shifts:
+            shifts += metric_shifts
+        elif "open" in by_direction:
+            inconclusive_metrics.append(metric)
+        else:
+            equal_metrics.append(metric)
+
+    cells = tuple(difference.cell for difference, _ in differences_by_metric[metrics[0].name])
+    return Contrast(*key, cells, tuple(shifts), tuple(equal_metrics), tuple(inconclusive_metrics))
 
 
-def _direction(
-    before: FigureInCell, after: FigureInCell, told: DifferenceTold, unit: str, *, tested: bool
+def _find_direction(
+    before: FigureInCell, after: FigureInCell, difference: DifferenceTold, unit: str, *, is_significant: bool
 ) -> _Direction:
-    old, new, paired = before.mean.value, after.mean.value, told.mean.value
-    if old is None or new is None or paired is None:
+    """Decide how a metric moves from one cell to another, by the rule in the module's docstring."""
+    old_mean, new_mean = before.mean.value, after.mean.value
+    paired_difference = difference.mean.value
+    if old_mean is None or new_mean is None or paired_difference is None:
         return "open"
-    old_range, new_range = ((cell.least or 0, cell.greatest or 0) for cell in (before, after))
-    if (old, before.median, old_range) == (new, after.median, new_range):
+
+    old_min, old_max = before.least or 0, before.greatest or 0
+    new_min, new_max = after.least or 0, after.greatest or 0
+    if (old_mean, before.median, old_min, old_max) == (new_mean, after.median, new_min, new_max):
         return "same"
-    is_apart = new_range[0] > old_range[1] or new_range[1] < old_range[0]
-    is_notable = abs(new - old) >= (_NOTABLE_SHARE if unit in _BOUNDED_UNITS else _NOTABLE_RATIO * old)
-    # With runs that have no partner, the means may point the other way than the pairs.
-    if (tested or (is_apart and is_notable)) and paired * (new - old) > 0:
-        return "up" if new > old else "down"
+
+    are_ranges_disjoint = new_min > old_max or new_max < old_min
+    min_difference = _MIN_SHARE_DIFFERENCE if unit in _BOUNDED_UNITS else _MIN_RELATIVE_DIFFERENCE * old_mean
+    is_notable = are_ranges_disjoint and abs(new_mean - old_mean) >= min_difference
+    # If some runs have no partner, the means may move the other way than the pairs.
+    do_pairs_agree = paired_difference * (new_mean - old_mean) > 0
+    if (is_significant or is_notable) and do_pairs_agree:
+        return "up" if new_mean > old_mean else "down"
     return "open"
 
 
-def _shift(
-    figure: FigureTold, cells: Mapping[str, FigureInCell], changes: Sequence[tuple[DifferenceTold, bool]]
+def _build_shift(
+    metric: FigureTold, estimates: Mapping[str, FigureInCell], differences: Sequence[_TestedDifference]
 ) -> Shift:
     return Shift(
-        figure,
-        cells=tuple(told.cell for told, _ in changes),
-        before=tuple(cells[told.baseline].mean.value or 0 for told, _ in changes),
-        after=tuple(cells[told.cell].mean.value or 0 for told, _ in changes),
-        seeds=min(told.pairs for told, _ in changes),
-        is_significant=all(is_significant for _, is_significant in changes),
+        metric,
+        cells=tuple(difference.cell for difference, _ in differences),
+        before=tuple(estimates[difference.baseline].mean.value or 0 for difference, _ in differences),
+        after=tuple(estimates[difference.cell].mean.value or 0 for difference, _ in differences),
+        seeds=min(difference.pairs for difference, _ in differences),
+        is_significant=all(is_significant for _, is_significant in differences),
     )

@@ -1,6 +1,7 @@
-"""The data for the page of a comparison, stored as `data/comparison.json` so that the page can be rewritten.
+"""Collects the data for a comparison's page. It is stored as `data/comparison.json`, so the page can be rebuilt.
 
-It adds to the summary: sentences in every language, each run's figures, and the folders of kept runs.
+It adds to the summary: sentences in every language, the metrics of each run, and the folders of the runs that were kept
+in full. A cell is one combination of the variants that are compared.
 """
 
 from collections.abc import Collection, Iterator
@@ -30,7 +31,7 @@ FORMAT: Final = "ipchain.comparison-page/1"
 
 
 class Numbers(Struct, frozen=True, kw_only=True):
-    """One figure of one cell: each run's value by seed."""
+    """The values of one metric (`figure`) in one cell, as a pair of seed and value for each run."""
 
     figure: str
     cell: str
@@ -38,7 +39,7 @@ class Numbers(Struct, frozen=True, kw_only=True):
 
 
 class Example(Struct, frozen=True):
-    """What was seen in one run."""
+    """What a check observed in one run."""
 
     seed: int
     observed: LocalizedText
@@ -56,7 +57,7 @@ class BrokenRun(Struct, frozen=True, kw_only=True):
 
 
 class PlotShown(Struct, frozen=True, kw_only=True):
-    """One figure against another."""
+    """A scatter plot of the metric `y` against the metric `x`, with one point for each cell."""
 
     x: str
     y: str
@@ -66,7 +67,7 @@ class PlotShown(Struct, frozen=True, kw_only=True):
 
 
 class ComparisonShown(Struct, frozen=True, kw_only=True):
-    """One comparison as its page shows it."""
+    """Everything that the page of a comparison shows."""
 
     schema: Literal["ipchain.comparison-page/1"]
     language: Annotated[Language, Meta(description="language of its own page")]
@@ -92,95 +93,108 @@ def gather_comparison(
     comparison: Comparison,
     summary: ComparisonSummary,
     command: str,
-    kept: Collection[tuple[str, int]] = (),
+    kept_runs: Collection[tuple[str, int]] = (),
     language: Language | None = None,
 ) -> ComparisonShown:
-    """Everything the page of a comparison shows. `kept` are the runs that lie in its folder, by cell and seed."""
+    """Collect the page's data. `kept_runs` holds the cell and seed of each run that has a folder of its own."""
     scenario = comparison.scenario
     cells = tuple(comparison.cells.values())
+    model_names = dict.fromkeys(ledger.consensus.name for cell in cells for ledger in ledgers_of(cell))
     return ComparisonShown(
         schema=FORMAT,
         language=language or or_english(scenario.language),
         writer=scenario.language,
         calendar=scenario.calendar.isoformat(),
         summary=summary,
-        required={
-            one.id: authors_text(one.required) if one.say else with_names(cells[0], partial(requirement, one))
-            for one in every_expectation(cells)
-        },
+        required=_describe_requirements(cells),
         promised={check.id: localized(promise_of(check.id)) for check in summary.checks if check.built_in},
         definitions={
-            figure.metric: localized(DEFINITIONS.get(figure.metric, figure.definition)) for figure in summary.figures
+            metric.metric: localized(DEFINITIONS.get(metric.metric, metric.definition)) for metric in summary.figures
         },
-        withstands={name: _withstands(cell) for name, cell in comparison.cells.items()},
-        cautions=tuple(
-            model_caution(model).stored()
-            for model in dict.fromkeys(part.consensus.name for cell in cells for part in ledgers_of(cell))
-        ),
-        examples=_examples(comparison),
-        numbers=tuple(_numbers(comparison, summary)),
-        broken=tuple(_broken(comparison, kept)),
+        withstands={name: _describe_fault_tolerance(cell) for name, cell in comparison.cells.items()},
+        cautions=tuple(model_caution(model).stored() for model in model_names),
+        examples=_collect_examples(comparison),
+        numbers=tuple(_list_metric_values(comparison, summary)),
+        broken=tuple(_list_failed_runs(comparison, kept_runs)),
         command=command,
-        plots=tuple(_plot(comparison, plot) for plot in comparison.comparing.plots),
+        plots=tuple(_resolve_plot(comparison, plot) for plot in comparison.comparing.plots),
     )
 
 
-def _plot(comparison: Comparison, plot: Plot) -> PlotShown:
-    """Lines follow the first swept number of their axis. Without `along`, the first that every cell has."""
+def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedText]:
+    """Describe what each expectation requires, in the author's own words where the scenario gives them."""
+    requirements = {}
+    for expectation in every_expectation(cells):
+        if expectation.say:
+            requirements[expectation.id] = authors_text(expectation.required)
+        else:
+            requirements[expectation.id] = with_names(cells[0], partial(requirement, expectation))
+    return requirements
+
+
+def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotShown:
+    """Order a plot's cells by the first numeric setting that all cells sweep, on the axis `along` if it names one."""
     cells = comparison.cells
-    whole = (one for one in numbers_of(comparison.scenario, cells) if one.is_everywhere)
-    swept = next((one for one in whole if plot.along in {"", one.axis}), None)
-    order = sorted(cells, key=swept.values.__getitem__) if swept else cells
-    along = swept.axis if swept else plot.along
-    return PlotShown(x=plot.x.name, y=plot.y.name, along=along, log=plot.log, order=tuple(order))
+    axis = plot.along
+    cell_order = tuple(cells)
+    for setting in numbers_of(comparison.scenario, cells):
+        if setting.is_everywhere and plot.along in {"", setting.axis}:
+            axis = setting.axis
+            cell_order = tuple(sorted(cells, key=setting.values.__getitem__))
+            break
+    return PlotShown(x=plot.x.name, y=plot.y.name, along=axis, log=plot.log, order=cell_order)
 
 
-def _withstands(cell: Scenario) -> LocalizedText:
-    promises = {part.ledger: ledger_promise(part.consensus, part.governance).stored() for part in ledgers_of(cell)}
+def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:
+    """Describe which faults the cell's consensus model tolerates, for each ledger if it has several."""
+    promises = {
+        ledger.ledger: ledger_promise(ledger.consensus, ledger.governance).stored() for ledger in ledgers_of(cell)
+    }
     if not cell.ledgers:
         return promises[""]
     return in_every_language(
-        lambda language: " ".join(f"{name}: {one.in_language(language)}" for name, one in promises.items())
+        lambda language: " ".join(f"{name}: {promise.in_language(language)}" for name, promise in promises.items())
     )
 
 
-def _examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
-    found: dict[str, dict[str, Example]] = {}
+def _collect_examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
+    examples: dict[str, dict[str, Example]] = {}
     for check in comparison.checks:
-        for part in check.cells:
-            if part.example is None or part.example[1].told is None:
+        for tally in check.cells:
+            if tally.example is None:
                 continue
-            seed, finding = part.example
-            said = localized(unpacked(finding.told or {}))
-            found.setdefault(check.id, {})[part.cell] = Example(seed, said)
-    return found
+            seed, finding = tally.example
+            if finding.told is not None:
+                observed = localized(unpacked(finding.told))
+                examples.setdefault(check.id, {})[tally.cell] = Example(seed, observed)
+    return examples
 
 
-def _numbers(comparison: Comparison, summary: ComparisonSummary) -> Iterator[Numbers]:
-    for figure in summary.figures:
+def _list_metric_values(comparison: Comparison, summary: ComparisonSummary) -> Iterator[Numbers]:
+    for metric in summary.figures:
         for cell in comparison.cells:
-            values = (
-                (run.seed, number(value))
-                for run in comparison.runs_of(cell)
-                if (value := run.figure(figure.name)) is not None
-            )
-            yield Numbers(figure=figure.name, cell=cell, values=tuple(values))
+            values = []
+            for run in comparison.runs_of(cell):
+                value = run.figure(metric.name)
+                if value is not None:
+                    values.append((run.seed, number(value)))
+            yield Numbers(figure=metric.name, cell=cell, values=tuple(values))
 
 
-def _broken(comparison: Comparison, kept: Collection[tuple[str, int]]) -> Iterator[BrokenRun]:
+def _list_failed_runs(comparison: Comparison, kept_runs: Collection[tuple[str, int]]) -> Iterator[BrokenRun]:
     scenario = comparison.scenario
     for run in comparison.runs:
         if comparison.word_of(run) != "does-not-hold":
             continue
         cell = comparison.cells[run.cell]
-        broke = comparison.broken_in(run)
-        moments = [one.first_bad_us for one in broke if one.first_bad_us is not None]
+        failures = comparison.broken_in(run)
+        failure_times_us = [failure.first_bad_us for failure in failures if failure.first_bad_us is not None]
         yield BrokenRun(
             cell=run.cell,
             seed=run.seed,
-            checks=tuple(one.id for one in broke),
-            first_bad_us=min(moments, default=None),
-            folder=f"{run.cell}/seed-{run.seed:02d}" if (run.cell, run.seed) in kept else "",
+            checks=tuple(failure.id for failure in failures),
+            first_bad_us=min(failure_times_us, default=None),
+            folder=f"{run.cell}/seed-{run.seed:02d}" if (run.cell, run.seed) in kept_runs else "",
             command=reproduce(
                 scenario.path,
                 run.seed,

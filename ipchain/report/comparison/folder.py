@@ -1,17 +1,17 @@
-"""Writes and reads the folder of a comparison.
+"""Writes and reads the result folder of a comparison.
 
     summary.json  summary.md  report.html  junit.xml  scenario.yaml  scenario.resolved.yaml  provenance.json
     data/runs.csv  data/expectations.csv  data/records.jsonl     every run, as tables and as stored records
     data/comparison.json                                         the data of the page
-    data/cells.svg  data/plot-1.svg                              its pictures
-    raft+equal/scenario.resolved.yaml                            one folder for each cell
+    data/cells.svg  data/plot-1.svg                              its charts
+    raft+equal/scenario.resolved.yaml                            one folder for each cell (combination of variants)
     raft+equal/seed-07/ ...                                      runs that were requested with --trace
-    data/advice.json  exclusions/  choice.yaml                   only if its trials answer a needs file
+    data/advice.json  exclusions/  choice.yaml                   only if its runs are trials for a needs file
 
 A resumed comparison replaces the one that was interrupted or ran out of budget. One with more cells or seeds replaces a
 subset of itself. A subset never replaces a complete comparison.
 
-The records and the scenario suffice to analyse the comparison again, with another baseline or other figures.
+The records and the scenario suffice to analyse the comparison again, with another baseline or other metrics.
 """
 
 from collections.abc import Mapping
@@ -53,7 +53,6 @@ from ipchain.sentences.visible_text import as_json
 
 RECORDS: Final = "data/records.jsonl"
 SHOWN: Final = "data/comparison.json"
-"""The data of the page."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,50 +67,54 @@ class FiledComparison:
 
 def file_comparison(
     comparison: Comparison,
-    runs: Path,
+    runs_folder: Path,
     invocation: Invocation,
     reproduce: str,
-    kept: Path | None = None,
+    staging_folder: Path | None = None,
     language: Language | None = None,
     stored: Mapping[str, Advice] | None = None,
 ) -> FiledComparison:
-    """Write the comparison's folder below `runs`, whole or not at all.
+    """Write the comparison's folder below `runs_folder`, atomically. Raises ComputerError if writing fails.
 
-    `kept` holds the folders of single runs that belong into it, as `<cell>/seed-<seed>`. `language` is that of the
-    page; None: the scenario's. `stored` is advice by the hash of its runs or by `encode_cell_verdicts`; it stands if
-    this version would ask for other runs. Raises ComputerError.
+    `staging_folder` holds the single runs to include, as `<cell>/seed-<seed>`. `language` is that of the page, by
+    default the scenario's. `stored` holds earlier advice, keyed by the hash of its runs or by `encode_cell_verdicts`.
+    It is used if this version would need other runs to give advice.
     """
-    first = comparison_summary(comparison)
+    base_summary = comparison_summary(comparison)
     stored = stored or {}
-    advice = advice_in(comparison) or stored.get(first.runs_sha256) or stored.get(encode_cell_verdicts(first))
+    advice = (
+        advice_in(comparison) or stored.get(base_summary.runs_sha256) or stored.get(encode_cell_verdicts(base_summary))
+    )
     if advice is not None:
-        first = advised_summary(first, advice)
+        base_summary = advised_summary(base_summary, advice)
+
     while True:
-        place = place_for(runs, comparison.scenario.name, None, partial(_replaces, first))
-        summary = msgspec.structs.replace(first, beside=place.passed[-1].name if place.passed else "")
-        shown = gather_comparison(comparison, summary, reproduce, _kept_runs(comparison, kept), language)
-        contents = with_provenance(
-            _files(comparison, shown, kept, advice), invocation, comparison.scenario, summary.runs_sha256
-        )
+        target = place_for(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
+        earlier_folder_name = target.passed[-1].name if target.passed else ""
+        summary = msgspec.structs.replace(base_summary, beside=earlier_folder_name)
+        staged_runs = _find_staged_runs(comparison, staging_folder)
+        page_data = gather_comparison(comparison, summary, reproduce, staged_runs, language)
+        files = _list_all_files(comparison, page_data, staging_folder, advice)
+        contents = with_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
-            return FiledComparison(place.folder, write_at(place, contents), summary, advice)
+            return FiledComparison(target.folder, write_at(target, contents), summary, advice)
         except PlaceTaken:
             continue
 
 
 def junit_of(summary: ComparisonSummary, advice: Advice | None, file: str, reproduce: str) -> bytes:
-    """The JUnit file of a comparison, or of the advice that it gives."""
+    """Build the JUnit file of a comparison, or of its advice if it gives any."""
     if advice is None:
         return comparison_junit(summary, file, reproduce)
     return advised_junit(summary, advice, file, reproduce)
 
 
 def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: Path, command: str) -> None:
-    """Write a new analysis, with other figures or another baseline, into its own folder.
+    """Write a new analysis, with other metrics or another baseline, into its own folder.
 
     Raises UsageError if the folder exists, ComputerError if writing fails.
     """
-    contents = _result_files(gather_comparison(comparison, summary, command))
+    contents = _list_result_files(gather_comparison(comparison, summary, command))
     try:
         write_new(folder, contents)
     except PlaceTaken as error:
@@ -119,26 +122,33 @@ def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: P
 
 
 def is_comparison(folder: Path) -> bool:
-    """True for the folder of a comparison, whole or damaged: its records, or its summary, say so."""
+    """Return whether the folder holds a comparison, even a damaged one: its records or its summary suffice."""
     return (folder / RECORDS).is_file() or peek(folder, SUMMARY, _StoredSummary) is not None
 
 
 def read_comparison(folder: Path) -> Comparison:
-    """The comparison that lies in a folder. Raises UsageError for a folder that holds none, or a damaged one."""
-    stored = ResultFolder(folder)
-    summary, lines = stored.json(SUMMARY, ComparisonSummary), stored.read(RECORDS, bytes.splitlines)
-    source, resolved_yaml = stored.read("scenario.yaml", bytes), stored.read("scenario.resolved.yaml", bytes)
+    """Load the comparison in a folder. Raises UsageError if there is none, or if it is damaged."""
+    result_folder = ResultFolder(folder)
+    summary = result_folder.json(SUMMARY, ComparisonSummary)
+    record_lines = result_folder.read(RECORDS, bytes.splitlines)
+    source = result_folder.read("scenario.yaml", bytes)
+    resolved_yaml = result_folder.read("scenario.resolved.yaml", bytes)
+
+    runs = []
     try:
-        runs = tuple(read_line(line, f"{folder / RECORDS}:{number}")[1] for number, line in enumerate(lines, 1))
+        for line_number, line in enumerate(record_lines, 1):
+            _, run = read_line(line, f"{folder / RECORDS}:{line_number}")
+            runs.append(run)
     except DamagedRecord as error:
         raise UsageError(f"{error.place} is damaged ({error.why}); run the comparison again") from error
+
     origin = summary.made_from
-    overrides = (*origin.overrides, *old_readings(stored))
-    text = ScenarioText(origin.scenario, origin.scenario, source, stored.inputs(), overrides, allow_large=True)
-    text = msgspec.structs.replace(text, stored_registers=stored.stored_registers())
+    overrides = (*origin.overrides, *old_readings(result_folder))
+    text = ScenarioText(origin.scenario, origin.scenario, source, result_folder.inputs(), overrides, allow_large=True)
+    text = msgspec.structs.replace(text, stored_registers=result_folder.stored_registers())
     return again(
         load_stored(text, resolved_yaml),
-        runs,
+        tuple(runs),
         cells=origin.cells,
         seeds=origin.seeds,
         signatures=origin.signatures,
@@ -149,64 +159,85 @@ def read_comparison(folder: Path) -> Comparison:
 
 
 class _StoredSummary(msgspec.Struct):
+    """The fields of `summary.json` that identify a comparison."""
+
     schema: Literal["ipchain.comparison/1"]
     made_from: ComparedFrom
     runs_sha256: str
     left_over: int
 
 
-def _replaces(new: ComparisonSummary, folder: Path) -> bool:
-    """True if the folder holds the same comparison, or a subset of it."""
-    kept = peek(folder, SUMMARY, _StoredSummary)
-    if kept is None:
+def _may_replace(new_summary: ComparisonSummary, folder: Path) -> bool:
+    """Return whether the folder holds the same comparison, or a subset of it, and may therefore be overwritten."""
+    old_summary = peek(folder, SUMMARY, _StoredSummary)
+    if old_summary is None:
         return False
-    ours, theirs = new.made_from, kept.made_from
-    less = msgspec.structs.replace(ours, cells=theirs.cells, seeds=theirs.seeds)
-    if less != theirs or not set(theirs.cells) <= set(ours.cells) or not set(theirs.seeds) <= set(ours.seeds):
+
+    new_inputs, old_inputs = new_summary.made_from, old_summary.made_from
+    if msgspec.structs.replace(new_inputs, cells=old_inputs.cells, seeds=old_inputs.seeds) != old_inputs:
         return False
-    more = set(theirs.cells) < set(ours.cells) or set(theirs.seeds) < set(ours.seeds)
-    return kept.left_over > 0 or (new.left_over == 0 and (more or kept.runs_sha256 == new.runs_sha256))
+    new_cells, old_cells = set(new_inputs.cells), set(old_inputs.cells)
+    new_seeds, old_seeds = set(new_inputs.seeds), set(old_inputs.seeds)
+    if not (old_cells <= new_cells and old_seeds <= new_seeds):
+        return False
+
+    if old_summary.left_over > 0:
+        return True
+    if new_summary.left_over != 0:  # an unfinished comparison never replaces a finished one
+        return False
+    has_more_runs = old_cells < new_cells or old_seeds < new_seeds
+    return has_more_runs or old_summary.runs_sha256 == new_summary.runs_sha256
 
 
-def _kept_runs(comparison: Comparison, kept: Path | None) -> set[tuple[str, int]]:
-    if kept is None:
+def _find_staged_runs(comparison: Comparison, staging_folder: Path | None) -> set[tuple[str, int]]:
+    """Find the cell and seed of each run that has a folder in the staging folder."""
+    if staging_folder is None:
         return set()
-    return {(run.cell, run.seed) for run in comparison.runs if (kept / run.cell / f"seed-{run.seed:02d}").is_dir()}
+    return {
+        (run.cell, run.seed) for run in comparison.runs if (staging_folder / run.cell / f"seed-{run.seed:02d}").is_dir()
+    }
 
 
-def _result_files(shown: ComparisonShown) -> Contents:
-    """The files with the results: summaries, page and page data."""
-    sheet = sheet_of(shown, shown.language)
-    yield PAGE, (sheet_page(sheet, shown.language, shown.writer),)
-    for name, figure in sheet_figures(sheet, shown.language):
-        yield f"data/{name}", (figure,)
-    yield SUMMARY, (as_json(shown.summary),)
-    yield "summary.md", (comparison_sheet(shown.summary, shown.command).encode(),)
-    yield SHOWN, (as_json(shown, indented=False),)
+def _list_result_files(page_data: ComparisonShown) -> Contents:
+    """Yield the page, its charts and its data, and the summaries."""
+    sheet = sheet_of(page_data, page_data.language)
+    yield PAGE, (sheet_page(sheet, page_data.language, page_data.writer),)
+    for name, chart in sheet_figures(sheet, page_data.language):
+        yield f"data/{name}", (chart,)
+    yield SUMMARY, (as_json(page_data.summary),)
+    yield "summary.md", (comparison_sheet(page_data.summary, page_data.command).encode(),)
+    yield SHOWN, (as_json(page_data, indented=False),)
 
 
-def _advice_files(shown: ComparisonShown, advice: Advice) -> Contents:
-    """The same for advice, whose sheet is the page."""
-    yield from ((name, (content,)) for name, content in advice_files(advice, shown.language))
-    yield SUMMARY, (as_json(shown.summary),)
-    yield SHOWN, (as_json(shown, indented=False),)
+def _list_advice_files(page_data: ComparisonShown, advice: Advice) -> Contents:
+    """Yield the result files of a comparison that gives advice. The advice's page replaces the comparison's."""
+    for name, content in advice_files(advice, page_data.language):
+        yield name, (content,)
+    yield SUMMARY, (as_json(page_data.summary),)
+    yield SHOWN, (as_json(page_data, indented=False),)
 
 
-def _files(comparison: Comparison, shown: ComparisonShown, kept: Path | None, advice: Advice | None) -> Contents:
+def _list_all_files(
+    comparison: Comparison, page_data: ComparisonShown, staging_folder: Path | None, advice: Advice | None
+) -> Contents:
     scenario = comparison.scenario
-    file = PurePath(scenario.path).name
-    yield from _result_files(shown) if advice is None else _advice_files(shown, advice)
-    yield "junit.xml", (junit_of(shown.summary, advice, file, shown.command),)
+    if advice is None:
+        yield from _list_result_files(page_data)
+    else:
+        yield from _list_advice_files(page_data, advice)
+    yield "junit.xml", (junit_of(page_data.summary, advice, PurePath(scenario.path).name, page_data.command),)
     yield from scenario_files(scenario, dump_resolved_yaml(scenario).encode())
+
     for table in comparison_tables(comparison):
         yield f"data/{table.name}.csv", (as_csv(table),)
-    yield RECORDS, (_record(run) for run in comparison.runs)
+    yield RECORDS, (_encode_record(run) for run in comparison.runs)
+
     for name, cell in comparison.cells.items():
         yield f"{name}/scenario.resolved.yaml", (dump_resolved_yaml(cell).encode(),)
-    if kept is not None:
-        for path in sorted(path for path in kept.rglob("*") if path.is_file()):
-            yield path.relative_to(kept).as_posix(), pieces(path)
+    if staging_folder is not None:
+        for path in sorted(path for path in staging_folder.rglob("*") if path.is_file()):
+            yield path.relative_to(staging_folder).as_posix(), pieces(path)
 
 
-def _record(run: FinishedRun) -> bytes:
+def _encode_record(run: FinishedRun) -> bytes:
     return line_of(f"{run.cell}/{run.seed}", run)

@@ -1,4 +1,4 @@
-"""What GitHub Actions shows of a comparison beside the lines of its scenario."""
+"""Formats the results of a comparison as GitHub Actions annotations on the lines of its scenario file."""
 
 from collections.abc import Iterator
 
@@ -13,15 +13,14 @@ from ipchain.report.markdown import VERDICTS
 def format_annotations(summary: ComparisonSummary, path: str) -> Iterator[str]:
     """Yield workflow commands: the answer, each required check that fails in a cell, and the alerts."""
     answer = answer_of(summary)
-    yield format_annotation(
-        "notice" if answer.register == "whole" else "warning", path, 1, summary.title, answer.text()
-    )
+    answer_command = "notice" if answer.register == "whole" else "warning"
+    yield format_annotation(answer_command, path, 1, summary.title, answer.text())
 
     for check in summary.checks:
-        for part in check.cells:
-            if check.needed and part.verdict != "holds" and not check.is_idle_in(part):
-                title = f"{check.id}: {VERDICTS[part.verdict].lower()}"
-                text = f"{part.cell}: {count_of(check, part)} (required: {check.required})"
+        for cell_result in check.cells:
+            if check.needed and cell_result.verdict != "holds" and not check.is_idle_in(cell_result):
+                title = f"{check.id}: {VERDICTS[cell_result.verdict].lower()}"
+                text = f"{cell_result.cell}: {count_of(check, cell_result)} (required: {check.required})"
                 yield format_annotation("error", path, check.line, title, text)
 
     for cell, alerts in find_cell_alerts(summary).items():

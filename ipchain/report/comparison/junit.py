@@ -1,4 +1,7 @@
-"""`junit.xml` of a comparison: a suite is a cell, a case is a check over all the runs of that cell."""
+"""Formats `junit.xml` for a comparison.
+
+Each cell (one combination of variants) is a test suite. Each check, over all runs of that cell, is a test case.
+"""
 
 from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.answer import answer_of, registers_of
@@ -9,12 +12,14 @@ from ipchain.sentences.visible_text import escape_controls
 
 
 def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> bytes:
-    """The bytes of a JUnit file over the cells, in order. `file` is the scenario file as builds should show it."""
-    answer, registers = answer_of(summary).text(), registers_of(summary)
+    """Format the JUnit file. `file` is the scenario's path as CI should show it; `reproduce` is a command line."""
+    answer = answer_of(summary).text()
+    registers = registers_of(summary)
     alerts = find_cell_alerts(summary)
+
     suites = []
     for cell in summary.cells:
-        facts = {
+        properties = {
             "answer": answer,
             "register": registers[cell.name],
             "note": summary.note,
@@ -25,23 +30,26 @@ def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> b
             "model": cell.model,
             "runs_sha256": summary.runs_sha256,
         }
-        parts = ((check, part) for check in summary.checks for part in check.cells if part.cell == cell.name)
-        cases = [_case(check, part, file, reproduce) for check, part in parts]
+        cases = [
+            _build_test_case(check, cell_result, file, reproduce)
+            for check in summary.checks
+            for cell_result in check.cells
+            if cell_result.cell == cell.name
+        ]
         cases += [alert_case(alert, file, answer, f"reproduce: {reproduce}") for alert in alerts[cell.name]]
-        suites.append(
-            suite_element(f"{summary.made_from.scenario} [{cell.name}]", facts, cases, escape_controls(answer))
-        )
+        suite_name = f"{summary.made_from.scenario} [{cell.name}]"
+        suites.append(suite_element(suite_name, properties, cases, escape_controls(answer)))
     return document(suites)
 
 
-def _case(check: CheckTold, part: CheckInCell, file: str, reproduce: str) -> Case:
-    said = count_of(check, part)
+def _build_test_case(check: CheckTold, cell_result: CheckInCell, file: str, reproduce: str) -> Case:
+    observed = count_of(check, cell_result)
     return Case(
         id=check.id,
         file=file,
         line=check.line,
-        verdict=part.verdict,
-        is_needed=check.needed and not check.is_idle_in(part),
-        observed=said,
-        why=(f"required: {check.required}", f"observed: {said}", part.example, f"reproduce: {reproduce}"),
+        verdict=cell_result.verdict,
+        is_needed=check.needed and not check.is_idle_in(cell_result),
+        observed=observed,
+        why=(f"required: {check.required}", f"observed: {observed}", cell_result.example, f"reproduce: {reproduce}"),
     )

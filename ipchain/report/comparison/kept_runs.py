@@ -1,6 +1,6 @@
-"""Keeps selected runs of a comparison in full: runs them again and stores them below their cell.
+"""Keeps selected runs of a comparison in full, by running them again and storing them below their cell's folder.
 
-Running again is cheaper than keeping every run, works when other machines made the comparison, and checks that the same
+Running again is cheaper than keeping every run, works when other machines ran the comparison, and checks that the same
 seed gives the same trace.
 """
 
@@ -23,7 +23,7 @@ from ipchain.sentences.catalogue import Language
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """A run to keep, as plain values for a worker. `stage` is the staging folder of all cells."""
+    """A run to repeat and keep, as plain values for a worker. `stage` is the staging folder of all cells."""
 
     text: ScenarioText
     choice: CellCoordinates
@@ -40,12 +40,12 @@ class Wanted:
 def wanted(
     comparison: Comparison,
     runs: Iterable[tuple[str, int]],
-    stage: Path,
+    staging_folder: Path,
     command: tuple[str, ...],
     language: Language | None,
 ) -> tuple[Wanted, ...]:
-    """The jobs for these runs, given by cell and seed."""
-    by_name = {(run.cell, run.seed): run for run in comparison.runs}
+    """Build a job for each of the `runs`, which are given as cell name and seed."""
+    finished_runs = {(run.cell, run.seed): run for run in comparison.runs}
     text = text_of(comparison.scenario, allow_large=True)
     return tuple(
         Wanted(
@@ -53,37 +53,40 @@ def wanted(
             comparison.cells[cell].cell,
             cell,
             seed,
-            by_name[cell, seed].trace_sha256,
+            finished_runs[cell, seed].trace_sha256,
             comparison.signatures,
             comparison.strict,
             command,
             language,
-            stage,
+            staging_folder,
         )
         for cell, seed in runs
     )
 
 
-def keep(work: Wanted) -> None:
+def keep(job: Wanted) -> None:
     """Repeat the run and store it as `<stage>/<cell>/seed-<seed>`.
 
     Raises InvariantViolation if the trace differs, ComputerError if writing fails.
     """
-    below = work.stage / work.cell
-    ready(below)
+    cell_folder = job.stage / job.cell
+    ready(cell_folder)
+
     stopwatch = Stopwatch()
-    scenario = replace(cell_of(work.text, work.choice), seed=work.seed)
-    result = run(scenario, signatures="ed25519" if work.signatures == "ed25519" else "ideal", strict=work.strict)
-    if result.digest != work.trace_sha256:
-        told = "run.same-seed-same-trace"
-        raise InvariantViolation(told, cell=work.cell, seed=work.seed, before=work.trace_sha256, now=result.digest)
-    filed = file_run(result, below, stopwatch.invocation(*work.command), keep_trace=True, language=work.language)
+    scenario = replace(cell_of(job.text, job.choice), seed=job.seed)
+    result = run(scenario, signatures="ed25519" if job.signatures == "ed25519" else "ideal", strict=job.strict)
+    if result.digest != job.trace_sha256:
+        invariant = "run.same-seed-same-trace"
+        raise InvariantViolation(invariant, cell=job.cell, seed=job.seed, before=job.trace_sha256, now=result.digest)
+
+    invocation = stopwatch.invocation(*job.command)
+    saved_run = file_run(result, cell_folder, invocation, keep_trace=True, language=job.language)
     try:
-        filed.folder.rename(below / f"seed-{work.seed:02d}")
+        saved_run.folder.rename(cell_folder / f"seed-{job.seed:02d}")
     except OSError as error:
-        raise ComputerError(f"cannot keep a run in {below}: {error.strerror}") from error
+        raise ComputerError(f"cannot keep a run in {cell_folder}: {error.strerror}") from error
 
 
-def gone(stage: Path) -> None:
+def gone(staging_folder: Path) -> None:
     """Remove the staging folder after its runs were stored with the comparison."""
-    shutil.rmtree(stage, ignore_errors=True)
+    shutil.rmtree(staging_folder, ignore_errors=True)

@@ -1,11 +1,14 @@
-"""`summary.md` of a comparison: the same as on the terminal, for an e-mail or a pull request."""
+"""Formats `summary.md` of a comparison: the results that the terminal shows, for an e-mail or a pull request.
+
+A cell is one combination of the variants that are compared.
+"""
 
 from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import answer_of, registers_of
-from ipchain.report.comparison.summary import CellTold, ComparisonSummary
+from ipchain.report.comparison.summary import CellTold, ComparisonSummary, OnlyOne
 from ipchain.report.comparison.wording import (
     assumptions,
     cells_told,
@@ -37,82 +40,102 @@ say: Final = Section("terminal")
 
 
 def comparison_sheet(summary: ComparisonSummary, reproduce: str) -> str:
-    """The comparison as Markdown, one sentence per line."""
-    return as_markdown(_blocks(summary, reproduce))
+    """Format the comparison as Markdown, with one sentence per line. `reproduce` is the command that reruns it."""
+    return as_markdown(_build_blocks(summary, reproduce))
 
 
-def _blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
-    answer, registers, origin = answer_of(summary), registers_of(summary), summary.made_from
+def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
     yield Heading(summary.title, level=1)
-    yield Lines([Strong(sentence.en) for sentence in answer.sentences])
-    verdict = Strong(verdict_word(summary.verdict, answer.register)), f": {cells_told(summary)}."
-    left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
-    yield Lines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
-    yield Paragraph(AuthorText(summary.description))
-    for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
-        if sentences:
-            yield Heading(title, level=2)
-            yield Bullets([sentence.en for sentence in sentences])
+    yield from _build_answer_blocks(summary)
+
     yield Heading("Cells", level=2)
-    rows = [
-        (
-            cell.name,
-            _verdict(summary, cell, registers[cell.name]),
-            f"{cell.holding} of {cell.runs + cell.left_over}",
-            cell.promise,
-        )
-        for cell in summary.cells
-    ]
-    yield Table(("Cell", "Verdict", "Runs that hold", "What the model withstands"), rows)
+    yield _build_cell_table(summary)
     yield Heading("Checks", level=2)
-    counts = [
-        (
-            f"{VERDICTS[part.verdict]}{'' if check.needed else ' (should)'}",
-            check.id,
-            part.cell,
-            count_of(check, part),
-            check.required,
-        )
-        for check in summary.checks
-        for part in check.cells
-    ]
-    yield Table(("Verdict", "Check", "Cell", "Observed", "Required"), counts)
-    yield from _figures(summary)
+    yield _build_check_table(summary)
+    yield from _build_metric_blocks(summary)
+
     yield Heading("What these figures rest on", level=2)
     yield Bullets(tuple(assumptions(summary)))
+
     yield Heading("How to reproduce this comparison", level=2)
     yield Command(reproduce)
+    origin = summary.made_from
     hashes = ("runs ", Code(summary.runs_sha256)), ("scenario file ", Code(origin.scenario_sha256))
     yield Bullets((f"ipchain {origin.ipchain}", *hashes))
 
 
-def _verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
-    broken = summary.broken_in(cell)
-    but = "; " + say("broke", checks=", ".join(broken)) if broken else ""
-    return f"{verdict_word(cell.verdict, register)}{but}"
+def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
+    answer = answer_of(summary)
+    yield Lines([Strong(sentence.en) for sentence in answer.sentences])
+
+    verdict = Strong(verdict_word(summary.verdict, answer.register)), f": {cells_told(summary)}."
+    left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
+    yield Lines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
+    yield Paragraph(AuthorText(summary.description))
+
+    for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
+        if sentences:
+            yield Heading(title, level=2)
+            yield Bullets([sentence.en for sentence in sentences])
 
 
-def _figures(summary: ComparisonSummary) -> Iterator[Block]:
-    sure = f"{100 * summary.confidence:g} % interval"
-    for figure in summary.figures:
-        yield Heading(figure.name, level=2)
-        yield Paragraph(figure.definition)
-        rows = [
-            (*figure_row(figure, cell), "" if cell.more_runs is None else str(cell.more_runs)) for cell in figure.cells
+def _build_cell_table(summary: ComparisonSummary) -> Table:
+    registers = registers_of(summary)
+    rows = []
+    for cell in summary.cells:
+        verdict = _format_cell_verdict(summary, cell, registers[cell.name])
+        rows.append((cell.name, verdict, f"{cell.holding} of {cell.runs + cell.left_over}", cell.promise))
+    return Table(("Cell", "Verdict", "Runs that hold", "What the model withstands"), rows)
+
+
+def _format_cell_verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
+    violated_ids = summary.broken_in(cell)
+    caveat = "; " + say("broke", checks=", ".join(violated_ids)) if violated_ids else ""
+    return f"{verdict_word(cell.verdict, register)}{caveat}"
+
+
+def _build_check_table(summary: ComparisonSummary) -> Table:
+    rows = []
+    for check in summary.checks:
+        severity_note = "" if check.needed else " (should)"
+        for cell_result in check.cells:
+            verdict = f"{VERDICTS[cell_result.verdict]}{severity_note}"
+            rows.append((verdict, check.id, cell_result.cell, count_of(check, cell_result), check.required))
+    return Table(("Verdict", "Check", "Cell", "Observed", "Required"), rows)
+
+
+def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
+    """Yield a section for each metric: its estimates, their differences from the baseline, and single-axis effects."""
+    interval_heading = f"{100 * summary.confidence:g} % interval"
+    for metric in summary.figures:
+        yield Heading(metric.name, level=2)
+        yield Paragraph(metric.definition)
+
+        estimate_rows = []
+        for estimate in metric.cells:
+            more_runs = "" if estimate.more_runs is None else str(estimate.more_runs)
+            estimate_rows.append((*figure_row(metric, estimate), more_runs))
+        yield Table(
+            ("Cell", "Runs", "Mean", interval_heading, "Median", "Least to greatest", "More runs for 5 %"),
+            estimate_rows,
+        )
+
+        if metric.differences:
+            headings = (f"Less {summary.baseline}", "Pairs", "Difference", interval_heading, "p, adjusted")
+            yield Table(headings, [difference_row(metric, difference) for difference in metric.differences])
+
+        effect_rows = [
+            _format_effect_row(effect, metric.unit) for effect in summary.only if effect.figure == metric.name
         ]
-        yield Table(("Cell", "Runs", "Mean", sure, "Median", "Least to greatest", "More runs for 5 %"), rows)
-        if figure.differences:
-            differences = [difference_row(figure, one) for one in figure.differences]
-            yield Table((f"Less {summary.baseline}", "Pairs", "Difference", sure, "p, adjusted"), differences)
-        changes = [
-            (
-                f"{one.axis}: {one.before} to {one.after}",
-                ", ".join(one.same.values()),
-                "" if one.change.mean.value is None else change(one.change.mean.value, figure.unit),
-                interval(one.change.mean, figure.unit, signed=True),
-            )
-            for one in summary.only
-            if one.figure == figure.name
-        ]
-        if changes:
-            yield Table(("When only this changes", "and this stays", "Change", sure), changes)
+        if effect_rows:
+            yield Table(("When only this changes", "and this stays", "Change", interval_heading), effect_rows)
+
+
+def _format_effect_row(effect: OnlyOne, unit: str) -> tuple[str, ...]:
+    mean_change = effect.change.mean
+    return (
+        f"{effect.axis}: {effect.before} to {effect.after}",
+        ", ".join(effect.same.values()),
+        "" if mean_change.value is None else change(mean_change.value, unit),
+        interval(mean_change, unit, signed=True),
+    )

@@ -1,8 +1,9 @@
-"""A comparison as a sheet: its answer, the cells side by side, what the runs cannot tell, and folds with the rest.
+"""Builds the HTML page of a comparison: its answer, a grid of the cells, caveats, and collapsible sections of details.
 
-Cells stand in the order of the file everywhere. Nothing is ranked, and no cell is called better.
+A cell is one combination of variants. Cells always appear in the order of the scenario file: nothing is ranked, and no
+cell is called better.
 
-Not here: what is said of checks (`page_checks`) and of figures (`page_figures`), and the look (`page.sheet`).
+`page_checks` builds the parts on checks, `page_figures` those on metrics, and `page.sheet` does the layout.
 """
 
 import re
@@ -42,105 +43,136 @@ from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.translation import translated
 
-_ENDED: Final[Mapping[str, str]] = {
+_EARLY_END_KEYS: Final[Mapping[str, str]] = {
     "interrupted": "comparison.interrupted",
     "budget": "comparison.budget",
     "failed": "comparison.failed",
 }
-_ON_SCREEN: Final = ("only", "method", "setting")
-_MOST_PRINTED_ROWS: Final = 60
-"""These folds, and longer ones, are printed only if the reader opens them."""
+
+# These sections, and those with more rows than this, are printed only if the reader has opened them.
+_SCREEN_ONLY_SECTIONS: Final = ("only", "method", "setting")
+_MAX_PRINTED_ROWS: Final = 60
 
 _SENTENCE_END: Final = re.compile(r"(?<=\.) (?=[A-Z])|(?<=\u3002)(?=.)")
-_MOST_UNKNOWN: Final = 5
-_LONGEST_HEADLINE: Final = 70
-"""In heights of its letters: about two lines."""
+_CLAUSE_END: Final = re.compile(r"[:;] |[\uff1a\uff1b]")
+_MAX_VISIBLE_CAVEATS: Final = 5
+_MAX_HEADLINE_WIDTH_EM: Final = 70
+"""About two lines."""
 
 
-def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
-    """The page in UTF-8: the same bytes for the same comparison."""
-    return sheet_page(sheet_of(shown, language), language, shown.writer)
+def comparison_page(page_data: ComparisonShown, language: Language) -> bytes:
+    """Render the page in UTF-8. The same comparison always gives the same bytes."""
+    return sheet_page(sheet_of(page_data, language), language, page_data.writer)
 
 
-def sheet_of(shown: ComparisonShown, language: Language) -> Sheet:
-    """What the page shows."""
-    words, summary = Localizer(language), shown.summary
-    answer, origin = answer_of(summary), summary.made_from
-    # The differences that are left open come first, and may be many.
-    open_ones, unknown = answer.unknown[:-_MOST_UNKNOWN], answer.unknown[-_MOST_UNKNOWN:]
-    differences = (*_differences(summary, answer, words), *_headed("comparison.ask-unknown", open_ones, words))
-    folds: tuple[tuple[str, str, Iterable[Block]], ...] = (
-        ("differences", "compared.title-differences", differences),
-        ("figures", "comparison.title-figures", page_figures.fold(shown, words)),
-        ("only", "comparison.title-only", page_figures.only(shown, words)),
-        ("checks", "comparison.title-checks", page_checks.fold(shown, words)),
-        ("broken", "comparison.title-seeds", page_checks.broken(shown, words)),
-        ("method", "comparison.title-measured", _method(shown, words)),
-        ("setting", "setting.title", _setting(shown, words)),
-        ("reproduce", "comparison.title-reproduce", _reproduce(shown, words)),
+def sheet_of(page_data: ComparisonShown, language: Language) -> Sheet:
+    """Build the content of the page in one language."""
+    words = Localizer(language)
+    summary = page_data.summary
+    origin = summary.made_from
+    answer = answer_of(summary)
+
+    # The caveats begin with the inconclusive differences, which may be many. Those move to the differences' section.
+    overflow_caveats = answer.unknown[:-_MAX_VISIBLE_CAVEATS]
+    visible_caveats = answer.unknown[-_MAX_VISIBLE_CAVEATS:]
+    difference_blocks = (
+        *_build_difference_blocks(summary, answer, words),
+        *_build_titled_list("comparison.ask-unknown", overflow_caveats, words),
+    )
+
+    sections: tuple[tuple[str, str, Iterable[Block]], ...] = (
+        ("differences", "compared.title-differences", difference_blocks),
+        ("figures", "comparison.title-figures", page_figures.fold(page_data, words)),
+        ("only", "comparison.title-only", page_figures.only(page_data, words)),
+        ("checks", "comparison.title-checks", page_checks.fold(page_data, words)),
+        ("broken", "comparison.title-seeds", page_checks.broken(page_data, words)),
+        ("method", "comparison.title-measured", _build_method_blocks(page_data, words)),
+        ("setting", "setting.title", _build_setting_blocks(page_data, words)),
+        ("reproduce", "comparison.title-reproduce", _build_reproduce_blocks(page_data, words)),
     )
     return Sheet(
-        top=_top(summary, answer, words),
-        tables=(*page_figures.plots(shown, words), _grid(shown, words)),
-        notes=((words.say("comparison.ask-caution"), shown.cautions), (words.say("comparison.ask-unknown"), unknown)),
-        folds=[_fold(name, words.say(title), blocks) for name, title, blocks in folds],
+        top=_build_header(summary, answer, words),
+        tables=(*page_figures.plots(page_data, words), _build_grid(page_data, words)),
+        notes=(
+            (words.say("comparison.ask-caution"), page_data.cautions),
+            (words.say("comparison.ask-unknown"), visible_caveats),
+        ),
+        folds=[_build_section(name, words.say(title_key), blocks) for name, title_key, blocks in sections],
         foot=words.say("comparison.made-by", version=origin.ipchain),
         sheet_head=f"{origin.scenario} · {summary.runs_sha256[:16]}",
         version=origin.ipchain,
     )
 
 
-def _fold(name: str, title: str, content: Iterable[Block]) -> PageSection:
+def _build_section(name: str, title: str, content: Iterable[Block]) -> PageSection:
     blocks = tuple(content)
-    rows = sum(len(block.rows) for block in blocks if isinstance(block, Table))
-    return PageSection(name, title, blocks, on_paper=name not in _ON_SCREEN and rows <= _MOST_PRINTED_ROWS)
+    row_count = sum(len(block.rows) for block in blocks if isinstance(block, Table))
+    is_printed = name not in _SCREEN_ONLY_SECTIONS and row_count <= _MAX_PRINTED_ROWS
+    return PageSection(name, title, blocks, on_paper=is_printed)
 
 
-def _top(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Top:
-    questions, said = {one.question.en for one in summary.questions}, iter(answer.sentences)
-    asked, told = [], []
-    for one in said:
-        if one.en in questions:
-            parts = tuple(LocalizedText(part) for part in _SENTENCE_END.split(words.said(next(said))))
-            asked.append(AskedShown(Explained(one, parts, (), (), (), ()), "", ()))
+def _build_header(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Top:
+    """Build the top of the page: the headline, the questions with their answers, and labelled lines below them."""
+    question_texts = {question.question.en for question in summary.questions}
+    answered_questions = []
+    statements = []
+    sentences = iter(answer.sentences)
+    for sentence in sentences:
+        if sentence.en in question_texts:
+            reply = words.said(next(sentences))  # each question is followed by its answer
+            reply_sentences = tuple(LocalizedText(text) for text in _SENTENCE_END.split(reply))
+            answered_questions.append(AskedShown(Explained(sentence, reply_sentences, (), (), (), ()), "", ()))
         else:
-            told.append(_without_doubt(words.said(one), summary, words))
-    (first, doubt), *others = [("", ""), *told] if answer.sentences[0].en in questions else told
-    lines = [(words.say("comparison.how-sure"), doubt)]
-    lines += ((words.say("comparison.also"), words.sentences(*one)) for one in others)
-    holding, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
+            statements.append(_split_off_warning(words.said(sentence), summary, words))
+
+    # An answer that opens with a question has no headline.
+    headline = warning = ""
+    if answer.sentences[0].en not in question_texts:
+        headline, warning = statements.pop(0)
+
+    lines = [(words.say("comparison.how-sure"), warning)]
+    lines += ((words.say("comparison.also"), words.sentences(*statement)) for statement in statements)
     if answer.register != "whole" or summary.verdict == "does-not-hold":
-        lines.append((words.say("verdict.expected"), words.say("compared.met", count=holding, total=total)))
-    lines.append((words.say("verdict.note"), words.sentences(*_remarks(summary, words))))
+        passing_count = sum(cell.verdict == "holds" for cell in summary.cells)
+        expectations_met = words.say("compared.met", count=passing_count, total=len(summary.cells))
+        lines.append((words.say("verdict.expected"), expectations_met))
+    lines.append((words.say("verdict.note"), words.sentences(*_list_notes(summary, words))))
+
     return Top(
         tab=f"{answer.tab(words.language)} · {translated(summary.title, words.language)}",
         question=summary.title,
-        answer=_headline(first),
-        asked=asked,
+        answer=_split_headline(headline),
+        asked=answered_questions,
         lines=[(label, text) for label, text in lines if text],
         is_alarm=answer.register != "whole",
         banner="" if summary.made_from.transport == "simulated" else words.say("page.live"),
     )
 
 
-def _headline(said: str) -> tuple[str, ...]:
-    """A long answer in two parts, of which the second is set smaller. The first has the clauses that fit."""
-    ends = [*(found.end() for found in re.finditer(r"[:;] |[\uff1a\uff1b]", said)), len(said)]
-    end = max((end for end in ends if width_of(said[:end], 1) <= _LONGEST_HEADLINE), default=ends[0])
-    return tuple(filter(None, (said[:end].rstrip(), said[end:])))
+def _split_headline(headline: str) -> tuple[str, ...]:
+    """Split a long headline after the last clause that fits. The second part is set in smaller type."""
+    clause_ends = [match.end() for match in _CLAUSE_END.finditer(headline)]
+    clause_ends.append(len(headline))
+    fitting_ends = [end for end in clause_ends if width_of(headline[:end], 1) <= _MAX_HEADLINE_WIDTH_EM]
+    split_at = max(fitting_ends, default=clause_ends[0])
+    parts = (headline[:split_at].rstrip(), headline[split_at:])
+    return tuple(part for part in parts if part)
 
 
-def _without_doubt(said: str, summary: ComparisonSummary, words: Localizer) -> tuple[str, str]:
-    """A sentence, and the remark at its end that it may be chance."""
-    changes = (*(one.change for one in summary.only), *(one for told in summary.figures for one in told.differences))
-    doubts = (words.say("compared.doubt", seeds=seeds) for seeds in sorted({one.pairs for one in changes}))
-    doubt = next(filter(said.endswith, doubts), "")
-    return said.removesuffix(doubt).rstrip(), doubt
+def _split_off_warning(text: str, summary: ComparisonSummary, words: Localizer) -> tuple[str, str]:
+    """Split a text into its statement and the closing warning that it may be chance, which is empty if it has none."""
+    seed_counts = {effect.change.pairs for effect in summary.only}
+    seed_counts.update(difference.pairs for metric in summary.figures for difference in metric.differences)
+    for seed_count in sorted(seed_counts):
+        warning = words.say("compared.doubt", seeds=seed_count)
+        if text.endswith(warning):
+            return text.removesuffix(warning).rstrip(), warning
+    return text.rstrip(), ""
 
 
-def _remarks(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
-    if summary.ended in _ENDED:
-        yield words.say(_ENDED[summary.ended])
+def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
+    if summary.ended in _EARLY_END_KEYS:
+        yield words.say(_EARLY_END_KEYS[summary.ended])
     if summary.left_over:
         yield words.say("comparison.left-over", count=summary.left_over, total=summary.runs + summary.left_over)
     if summary.strict:
@@ -148,77 +180,94 @@ def _remarks(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     yield from territorial(summary.note, words)
 
 
-def _grid(shown: ComparisonShown, words: Localizer) -> Grid:
-    summary = shown.summary
-    figures, note = page_figures.columns(shown, words)
-    columns = (*page_checks.columns(shown, words), *figures)
-    rows = [
-        GridRow(
-            name,
-            [results[cell] for _, results in columns],
-            words.say("comparison.baseline") if cell == summary.baseline and len(summary.cells) > 1 else "",
-        )
-        for cell, name in page_figures.cell_names(summary, words).items()
+def _build_grid(page_data: ComparisonShown, words: Localizer) -> Grid:
+    """Build the overview grid, with a row for each cell and columns for its checks and metrics."""
+    summary = page_data.summary
+    metric_columns, metric_note = page_figures.columns(page_data, words)
+    columns = (*page_checks.columns(page_data, words), *metric_columns)
+    headings = [heading for heading, _ in columns]
+
+    rows = []
+    for cell, display_name in page_figures.cell_names(summary, words).items():
+        is_baseline = cell == summary.baseline and len(summary.cells) > 1
+        remark = words.say("comparison.baseline") if is_baseline else ""
+        rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
+
+    axes_note = words.say("comparison.rows", axes=" · ".join(axis.key for axis in summary.axes))
+    return Grid("cells", words.say("comparison.title"), headings, rows, words.sentences(axes_note, metric_note))
+
+
+def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
+    """List the differences that the header does not show. Those that may be chance get a list of their own."""
+    statements = [
+        _split_off_warning(words.said(difference), summary, words)
+        for difference in answer.differences
+        if difference not in answer.sentences
     ]
-    axes = words.say("comparison.rows", axes=" · ".join(axis.key for axis in summary.axes))
-    return Grid("cells", words.say("comparison.title"), [one for one, _ in columns], rows, words.sentences(axes, note))
+    if statements:
+        yield Finding(words.say("comparison.differences-lead", count=len(statements)))
+
+    firm_statements = [statement for statement, warning in statements if not warning]
+    tentative_statements = [statement for statement, warning in statements if warning]
+    if firm_statements:
+        yield Bullets(firm_statements)
+    yield from _build_titled_list("comparison.perhaps", tentative_statements, words)
 
 
-def _differences(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
-    """The sentence of each pair of variants, unless it stands at the top."""
-    told = [
-        _without_doubt(words.said(one), summary, words) for one in answer.differences if one not in answer.sentences
-    ]
-    if told:
-        yield Finding(words.say("comparison.differences-lead", count=len(told)))
-    if sure := [said for said, doubt in told if not doubt]:
-        yield Bullets(sure)
-    yield from _headed("comparison.perhaps", [said for said, doubt in told if doubt], words)
+def _build_titled_list(title_key: str, items: Sequence[Content], words: Localizer) -> tuple[Block, ...]:
+    return (Heading(words.say(title_key)), Bullets(items)) if items else ()
 
 
-def _headed(key: str, items: Sequence[Content], words: Localizer) -> tuple[Block, ...]:
-    return (Heading(words.say(key)), Bullets(items)) if items else ()
-
-
-def _method(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
-    summary = shown.summary
+def _build_method_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
+    """Explain the statistical assumptions, and which faults the consensus model of each cell tolerates."""
+    summary = page_data.summary
     assumptions = (
         words.say("comparison.rests-interval", sure=words.share(Fraction(str(summary.confidence)))),
         *map(words.say, ("comparison.rests-seeds", "comparison.rests-test", "comparison.rests-bounds")),
-        *_warm_up(summary, words),
+        *_describe_warm_up(summary, words),
         *map(words.say, ("comparison.rests-not-modelled", "comparison.rests-order")),
     )
-    cells: dict[str, list[str]] = {}
-    for cell, name in page_figures.cell_names(summary, words).items():
-        cells.setdefault(words.said(shown.withstands[cell]), []).append(name)
+
+    cells_by_tolerance: dict[str, list[str]] = {}
+    for cell, display_name in page_figures.cell_names(summary, words).items():
+        cells_by_tolerance.setdefault(words.said(page_data.withstands[cell]), []).append(display_name)
+    tolerance_rows = [
+        (page_checks.some(names, len(summary.cells), words), tolerance)
+        for tolerance, names in cells_by_tolerance.items()
+    ]
+
     return (
         Finding(words.say("comparison.rests-unit")),
         Bullets(assumptions),
         Heading(words.say("comparison.head-withstands")),
-        Facts([(page_checks.some(names, len(summary.cells), words), said) for said, names in cells.items()], "rows"),
+        Facts(tolerance_rows, "rows"),
     )
 
 
-def _warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
-    found = summary.warm_up
-    if found.stated_us is not None:
-        yield words.say("comparison.warm-up-stated", length=words.length(found.stated_us))
+def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
+    warm_up = summary.warm_up
+    if warm_up.stated_us is not None:
+        yield words.say("comparison.warm-up-stated", length=words.length(warm_up.stated_us))
         return
-    looked_for = found.settled + found.unsettled
-    if not looked_for:
+
+    examined_runs = warm_up.settled + warm_up.unsettled
+    if not examined_runs:
         yield words.say("comparison.warm-up-none")
-    if found.settled:
-        least, greatest = words.number(found.least_us // SECOND), words.number(found.greatest_us // SECOND)
-        yield words.say("comparison.warm-up-found", least=least, greatest=greatest)
-    if found.unsettled:
-        yield words.say("comparison.warm-up-unsettled", count=found.unsettled, total=looked_for)
+    if warm_up.settled:
+        shortest = words.number(warm_up.least_us // SECOND)
+        longest = words.number(warm_up.greatest_us // SECOND)
+        yield words.say("comparison.warm-up-found", least=shortest, greatest=longest)
+    if warm_up.unsettled:
+        yield words.say("comparison.warm-up-unsettled", count=warm_up.unsettled, total=examined_runs)
 
 
-def _setting(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
-    summary, origin = shown.summary, shown.summary.made_from
+def _build_setting_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
+    """Describe the scenario and its axes, and list the comparison's hashes and files."""
+    summary = page_data.summary
+    origin = summary.made_from
     facts = (
         *((words.say("comparison.fact-axis", axis=axis.key), words.list(axis.variants)) for axis in summary.axes),
-        (words.say("page.fact-date"), words.date(date.fromisoformat(shown.calendar))),
+        (words.say("page.fact-date"), words.date(date.fromisoformat(page_data.calendar))),
         (words.say("page.fact-transport"), words.say(transport_key(origin.transport))),
         (words.say("page.fact-overrides"), " · ".join(origin.overrides)),
     )
@@ -237,7 +286,7 @@ def _setting(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
     return (
         Finding(origin.scenario),
         Paragraph(summary.description and authors_text(summary.description)),
-        Facts([fact for fact in facts if fact[1]], "facts"),
+        Facts([(label, value) for label, value in facts if value], "facts"),
         Heading(words.say("comparison.hashes-caption")),
         Facts(digests, "rows"),
         Heading(words.say("comparison.files-caption")),
@@ -245,7 +294,7 @@ def _setting(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
     )
 
 
-def _reproduce(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
-    seeds = page_checks.seeds_named(shown.summary.made_from.seeds, words)
-    played = words.say("comparison.played", runs=shown.summary.runs, seeds=seeds)
-    return Finding(played), Command(shown.command, "reproduce-heading")
+def _build_reproduce_blocks(page_data: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
+    seeds = page_checks.seeds_named(page_data.summary.made_from.seeds, words)
+    finding = words.say("comparison.played", runs=page_data.summary.runs, seeds=seeds)
+    return Finding(finding), Command(page_data.command, "reproduce-heading")

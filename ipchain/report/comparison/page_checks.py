@@ -1,4 +1,8 @@
-"""The checks of a comparison on its page: columns beside the cells, every check in a fold, and the runs that broke."""
+"""Builds the parts of a comparison's page that concern its checks.
+
+These are columns of the overview grid, a section with every check, and a section with the failed runs. A cell of a
+comparison is one combination of variants, and is a row of the grid; a `GridCell` is one field of that row.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -28,201 +32,273 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import BREAKABLE
 
-_REGISTERS: Final[Mapping[RegisterState, str]] = {
+_REGISTER_STATE_KEYS: Final[Mapping[RegisterState, str]] = {
     "split": "comparison.register-split",
     "broken": "comparison.register-broken",
     "stalled": "comparison.register-stalled",
 }
-_MOST_COLUMNS: Final = 3
-_MOST_NAMED: Final = 8
-_MOST_BROKEN: Final = 3
-"""Of each cell, as many as keep their own page by default."""
+_MAX_FAILED_CHECK_COLUMNS: Final = 3
+_MAX_LISTED_NAMES: Final = 8
+_MAX_FAILED_RUNS_PER_CELL: Final = 3
+"""By default, this many failed runs of each cell are kept with a page of their own."""
 
 
-def columns(shown: ComparisonShown, words: Localizer) -> Iterator[Column]:
-    """The register, if it failed anywhere; the first expectations that failed; and one column for all other checks."""
-    summary, registers = shown.summary, registers_of(shown.summary)
-    cells = {cell.name: cell for cell in summary.cells}
+def columns(page_data: ComparisonShown, words: Localizer) -> Iterator[Column]:
+    """Yield the grid's columns: the register if it failed anywhere, the first failed expectations, and all the rest."""
+    summary = page_data.summary
+    registers = registers_of(summary)
+    register_fields = {
+        cell.name: _build_register_field(page_data, cell, registers[cell.name], words) for cell in summary.cells
+    }
+    if any(field.ok is False for field in register_fields.values()):
+        yield words.say("comparison.head-register"), register_fields
 
-    def page(cell: str, check: str = "") -> str:
-        kept = (run for run in shown.broken if run.folder and run.cell == cell and (not check or check in run.checks))
-        return next(map(_page_of, kept), "")
+    failed_expectations = [
+        check for check in summary.checks if check.kind not in BREAKABLE and not check.built_in and _has_failed(check)
+    ]
+    failed_expectations.sort(key=lambda check: not check.needed)
+    featured_checks = failed_expectations[:_MAX_FAILED_CHECK_COLUMNS]
+    for check in featured_checks:
+        yield _build_check_column(page_data, check, words)
 
-    def register(cell: CellTold) -> GridCell:
-        if not cell.runs:
-            return GridCell(words.say("comparison.word-untested"))
-        if registers[cell.name] != "whole":
-            return GridCell(words.say(_REGISTERS[registers[cell.name]]), ok=False, link=page(cell.name))
-        if cell.overload:
-            return GridCell(words.say("comparison.register-overloaded"), ok=False)
-        return GridCell(words.say("comparison.register-whole"), ok=True)
-
-    states = {name: register(cell) for name, cell in cells.items()}
-    if any(state.ok is False for state in states.values()):
-        yield words.say("comparison.head-register"), states
-    failed = [one for one in summary.checks if one.kind not in BREAKABLE and not one.built_in and _has_failed(one)]
-    apart = sorted(failed, key=lambda check: not check.needed)[:_MOST_COLUMNS]
-    for check in apart:
-        results = dict.fromkeys(cells, GridCell(words.say("comparison.not-here")))
-        results |= {part.cell: _one(part, page(part.cell, check.id), words) for part in check.cells}
-        yield check.id if check.needed else f"{check.id} · {words.say('comparison.wish')}", results
-    others: dict[str, list[CheckInCell]] = {cell: [] for cell in cells}
+    remaining_results: dict[str, list[CheckInCell]] = {cell.name: [] for cell in summary.cells}
     for check in summary.checks:
-        for part in () if check in apart else check.cells:
-            others[part.cell].append(part)
-    heading = words.say("comparison.head-others" if apart else "comparison.head-checks")
-    yield heading, {cell: _many(parts, page(cell), words) for cell, parts in others.items()}
+        if check not in featured_checks:
+            for result in check.cells:
+                remaining_results[result.cell].append(result)
+    tally_fields = {
+        cell: _build_tally_field(results, _find_failed_run_page(page_data, cell), words)
+        for cell, results in remaining_results.items()
+    }
+    yield words.say("comparison.head-others" if featured_checks else "comparison.head-checks"), tally_fields
+
+
+def _build_register_field(
+    page_data: ComparisonShown, cell: CellTold, register: RegisterState, words: Localizer
+) -> GridCell:
+    if not cell.runs:
+        return GridCell(words.say("comparison.word-untested"))
+    if register != "whole":
+        link = _find_failed_run_page(page_data, cell.name)
+        return GridCell(words.say(_REGISTER_STATE_KEYS[register]), ok=False, link=link)
+    if cell.overload:
+        return GridCell(words.say("comparison.register-overloaded"), ok=False)
+    return GridCell(words.say("comparison.register-whole"), ok=True)
+
+
+def _build_check_column(page_data: ComparisonShown, check: CheckTold, words: Localizer) -> Column:
+    not_applicable = GridCell(words.say("comparison.not-here"))
+    fields = {cell.name: not_applicable for cell in page_data.summary.cells}
+    for result in check.cells:
+        link = _find_failed_run_page(page_data, result.cell, check.id)
+        fields[result.cell] = _build_check_field(result, link, words)
+
+    heading = check.id if check.needed else f"{check.id} · {words.say('comparison.wish')}"
+    return heading, fields
 
 
 def _has_failed(check: CheckTold) -> bool:
-    return any(part.verdict == "does-not-hold" for part in check.cells)
+    return any(result.verdict == "does-not-hold" for result in check.cells)
 
 
-def _page_of(run: BrokenRun) -> str:
+def _find_failed_run_page(page_data: ComparisonShown, cell: str, check_id: str = "") -> str:
+    """Find the page of the cell's first kept run that failed this check, or any check. Empty if there is none."""
+    for run in page_data.broken:
+        if run.folder and run.cell == cell and (not check_id or check_id in run.checks):
+            return _format_page_path(run)
+    return ""
+
+
+def _format_page_path(run: BrokenRun) -> str:
     # Cell names have only letters, digits, hyphens and plus signs, so they need no escaping in a path.
     return f"{run.folder}/report.html"
 
 
-def _one(part: CheckInCell, page: str, words: Localizer) -> GridCell:
-    if part.verdict == "does-not-hold":
-        said = words.say("comparison.failed-in", count=part.broke, total=part.held + part.broke)
-        return GridCell(said, ok=False, link=page)
-    if part.verdict == "holds":
+def _build_check_field(result: CheckInCell, link: str, words: Localizer) -> GridCell:
+    if result.verdict == "does-not-hold":
+        text = words.say("comparison.failed-in", count=result.broke, total=result.held + result.broke)
+        return GridCell(text, ok=False, link=link)
+    if result.verdict == "holds":
         return GridCell(words.say("comparison.word-holds"), ok=True)
     return GridCell(words.say("comparison.word-untested"))
 
 
-def _many(parts: Sequence[CheckInCell], page: str, words: Localizer) -> GridCell:
-    verdicts = Counter(part.verdict for part in parts if _had_work(part))
-    total = verdicts.total()
-    if verdicts["does-not-hold"]:
-        said = words.say("comparison.some-fail", count=verdicts["does-not-hold"], total=total)
-        return GridCell(said, ok=False, link=page)
-    if not verdicts["holds"]:
+def _build_tally_field(results: Sequence[CheckInCell], link: str, words: Localizer) -> GridCell:
+    """Sum up the results of several checks in one cell."""
+    verdict_counts = Counter(result.verdict for result in results if _was_applicable(result))
+    total = verdict_counts.total()
+    if verdict_counts["does-not-hold"]:
+        text = words.say("comparison.some-fail", count=verdict_counts["does-not-hold"], total=total)
+        return GridCell(text, ok=False, link=link)
+    if not verdict_counts["holds"]:
         return GridCell(words.say("comparison.word-untested"))
-    if verdicts["not-tested"]:
-        return GridCell(words.say("comparison.some-untested", count=verdicts["not-tested"], total=total))
+    if verdict_counts["not-tested"]:
+        return GridCell(words.say("comparison.some-untested", count=verdict_counts["not-tested"], total=total))
     return GridCell(words.say("comparison.all-hold", count=total), ok=True)
 
 
-def fold(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
-    """One row for each check. Built-in guarantees that never broke stand in a fold of their own."""
-    names = cell_names(shown.summary, words)
-    checks = [check for check in shown.summary.checks if any(map(_had_work, check.cells))]
-    failed = sum(map(_has_failed, checks))
-    held = sum(all(part.verdict == "holds" for part in check.cells if _had_work(part)) for check in checks)
-    yield Finding(words.say("comparison.checks-finding", held=held, total=len(checks), failed=failed))
+def fold(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+    """Yield the section with a row for each check. Built-in guarantees that never failed are collapsed separately."""
+    display_names = cell_names(page_data.summary, words)
+    checks = [check for check in page_data.summary.checks if any(map(_was_applicable, check.cells))]
+    failed_count = sum(map(_has_failed, checks))
+    passed_count = sum(map(_holds_wherever_applicable, checks))
+    yield Finding(words.say("comparison.checks-finding", held=passed_count, total=len(checks), failed=failed_count))
 
-    def table(name: str, caption: str, own: Sequence[CheckTold]) -> Table:
-        rows = [(_required(shown, check, words), tuple(_observed(shown, check, names, words))) for check in own]
-        head = (words.say("comparison.head-check"), words.say("comparison.head-observed"))
-        return Table(head, rows, name, caption, ("named", "observed"))
+    def build_table(name: str, caption: str, table_checks: Sequence[CheckTold]) -> Table:
+        rows = []
+        for check in table_checks:
+            requirement = _describe_requirement(page_data, check, words)
+            rows.append((requirement, tuple(_describe_results(page_data, check, display_names, words))))
+        headings = (words.say("comparison.head-check"), words.say("comparison.head-observed"))
+        return Table(headings, rows, name, caption, ("named", "observed"))
 
-    quiet = [check for check in checks if check.built_in and not _has_failed(check)]
-    if asked := [check for check in checks if check not in quiet]:
-        yield table("expectations", words.say("comparison.title-checks"), asked)
-    if quiet:
-        title = words.say("comparison.guarantees", count=len(quiet))
-        yield Details(title, (table("guarantees", title, quiet),), "inner")
-    parts = (part for check in checks if check.kind != "violates" for part in check.cells if not part.broke)
-    if bounds := [(part.at_most, part.held) for part in parts if part.at_most is not None]:
-        most, runs = max(bounds)
-        yield Paragraph(words.say("comparison.checks-lead", runs=runs, share=_share(most, words)), "note")
+    intact_guarantees = [check for check in checks if check.built_in and not _has_failed(check)]
+    main_checks = [check for check in checks if check not in intact_guarantees]
+    if main_checks:
+        yield build_table("expectations", words.say("comparison.title-checks"), main_checks)
+    if intact_guarantees:
+        title = words.say("comparison.guarantees", count=len(intact_guarantees))
+        yield Details(title, (build_table("guarantees", title, intact_guarantees),), "inner")
 
-
-def _had_work(part: CheckInCell) -> bool:
-    """False for a guarantee that found nothing to check."""
-    return bool(part.held + part.broke + part.untested + part.left_over)
-
-
-def _share(at_most: float, words: Localizer) -> str:
-    return words.units(per_cent(Fraction(at_most)))
+    if bounds := list(_list_failure_rate_bounds(checks)):
+        max_share, runs = max(bounds)
+        yield Paragraph(words.say("comparison.checks-lead", runs=runs, share=_format_share(max_share, words)), "note")
 
 
-def _required(shown: ComparisonShown, check: CheckTold, words: Localizer) -> Content:
-    amount = check.runs.removeprefix("at least ")
+def _list_failure_rate_bounds(checks: Sequence[CheckTold]) -> Iterator[tuple[float, int]]:
+    """Yield (upper bound on the share of failing runs, number of runs) wherever a check never failed in a cell."""
+    for check in checks:
+        if check.kind == "violates":
+            continue
+        for result in check.cells:
+            if not result.broke and result.at_most is not None:
+                yield result.at_most, result.held
+
+
+def _was_applicable(result: CheckInCell) -> bool:
+    """Return False for a guarantee that found nothing to check in any run of the cell."""
+    return bool(result.held + result.broke + result.untested + result.left_over)
+
+
+def _holds_wherever_applicable(check: CheckTold) -> bool:
+    return all(result.verdict == "holds" for result in check.cells if _was_applicable(result))
+
+
+def _format_share(share: float, words: Localizer) -> str:
+    return words.units(per_cent(Fraction(share)))
+
+
+def _describe_requirement(page_data: ComparisonShown, check: CheckTold, words: Localizer) -> Content:
+    """Describe what a check requires, with the author's reason, its id, and remarks such as its line in the file."""
     remarks = [] if check.needed else [words.say("comparison.wish")]
     if check.runs != "all":
-        key = "comparison.in-runs-share" if amount.endswith("%") else "comparison.in-runs-count"
-        remarks.append(words.say(key, runs=words.units(amount)))
+        minimum = check.runs.removeprefix("at least ")
+        key = "comparison.in-runs-share" if minimum.endswith("%") else "comparison.in-runs-count"
+        remarks.append(words.say(key, runs=words.units(minimum)))
     if check.line:
         remarks.append(words.say("comparison.line", line=check.line))
-    required = (shown.promised if check.built_in else shown.required)[check.id]
+
+    requirements = page_data.promised if check.built_in else page_data.required
     return add_notes(
-        required,
+        requirements[check.id],
         authors_text(check.why) if check.why else None,
         (Code(check.id), *(f" · {remark}" for remark in remarks)),
     )
 
 
-def _observed(
-    shown: ComparisonShown, check: CheckTold, names: Mapping[str, str], words: Localizer
+def _describe_results(
+    page_data: ComparisonShown, check: CheckTold, display_names: Mapping[str, str], words: Localizer
 ) -> Iterator[Content]:
-    """Cells with the same counts are told together, with what was seen in the first of them."""
-    alike: dict[tuple[str, str], list[str]] = {}
-    for part in check.cells:
-        alike.setdefault((part.verdict, _counts(check, part, words)), []).append(part.cell)
-    for (verdict, counts), cells in alike.items():
-        where = badge(verdict, some([names[cell] for cell in cells], len(names), words))
-        seen = shown.examples.get(check.id, {}).get(cells[0])
-        example = (
-            (words.say("comparison.of-seed", cell=names[cells[0]], seed=seen.seed), " ", seen.observed) if seen else ""
-        )
-        yield Paragraph(add_notes((where, " ", counts), example))
+    """Yield a paragraph for each group of cells with equal verdict and counts, with an example from the first."""
+    cells_by_result: dict[tuple[str, str], list[str]] = {}
+    for result in check.cells:
+        cells_by_result.setdefault((result.verdict, _describe_counts(check, result, words)), []).append(result.cell)
+
+    for (verdict, counts), cells in cells_by_result.items():
+        names = [display_names[cell] for cell in cells]
+        verdict_badge = badge(verdict, some(names, len(display_names), words))
+        example = page_data.examples.get(check.id, {}).get(cells[0])
+        example_note: Content = ""
+        if example:
+            example_note = (words.say("comparison.of-seed", cell=names[0], seed=example.seed), " ", example.observed)
+        yield Paragraph(add_notes((verdict_badge, " ", counts), example_note))
 
 
-def _counts(check: CheckTold, part: CheckInCell, words: Localizer) -> str:
-    tested = part.held + part.broke
-    if not tested:
-        said = words.say("comparison.never-tested" if _had_work(part) else "comparison.idle")
-    elif check.kind == "violates":
-        said = words.say("comparison.broke-as-expected", count=part.held, total=tested)
-    elif not part.broke:
-        said = ""
-    elif part.held and part.at_most is not None:
-        share = _share(part.at_most, words)
-        said = words.say("comparison.broke-at-most", count=part.broke, total=tested, share=share)
-    else:
-        said = words.say("comparison.broke", count=part.broke, total=tested)
-    return words.sentences(
-        said,
-        words.say("comparison.seeds", seeds=seeds_named(part.broke_seeds, words)) if part.broke and part.held else "",
-        words.say("comparison.untested-more", count=part.untested) if part.untested and tested else "",
-        words.say("comparison.never-played", count=part.left_over) if part.left_over else "",
-    )
+def _describe_counts(check: CheckTold, result: CheckInCell, words: Localizer) -> str:
+    """Say in which runs of a cell a check failed, and how many runs did not test it or never started."""
+    sentences = [_describe_failure_count(check, result, words)]
+    if result.broke and result.held:
+        sentences.append(words.say("comparison.seeds", seeds=seeds_named(result.broke_seeds, words)))
+    if result.untested and result.held + result.broke:
+        sentences.append(words.say("comparison.untested-more", count=result.untested))
+    if result.left_over:
+        sentences.append(words.say("comparison.never-played", count=result.left_over))
+    return words.sentences(*sentences)
 
 
-def broken(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
-    """The first failed runs of each cell, with their pages and commands."""
-    if not shown.broken:
+def _describe_failure_count(check: CheckTold, result: CheckInCell, words: Localizer) -> str:
+    """Say how many of the tested runs failed. Empty if an ordinary check held in all of them."""
+    tested_count = result.held + result.broke
+    if not tested_count:
+        return words.say("comparison.never-tested" if _was_applicable(result) else "comparison.idle")
+    if check.kind == "violates":
+        return words.say("comparison.broke-as-expected", count=result.held, total=tested_count)
+    if not result.broke:
+        return ""
+    if result.held and result.at_most is not None:
+        share = _format_share(result.at_most, words)
+        return words.say("comparison.broke-at-most", count=result.broke, total=tested_count, share=share)
+    return words.say("comparison.broke", count=result.broke, total=tested_count)
+
+
+def broken(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+    """Yield the section with the first failed runs of each cell, their pages, and the commands that reproduce them."""
+    failed_runs = page_data.broken
+    if not failed_runs:
         return
-    names, counted, rows = cell_names(shown.summary, words), Counter[str](), []
-    for run in shown.broken:
-        counted[run.cell] += 1
-        if counted[run.cell] <= _MOST_BROKEN:
-            seed = Link(str(run.seed), _page_of(run)) if run.folder else str(run.seed)
-            moment = "" if run.first_bad_us is None else words.moment(run.first_bad_us)
-            rows.append((names[run.cell], seed, words.list(run.checks), moment, Code(run.command)))
-    head = ("comparison.head-cell", "comparison.head-seed", "comparison.head-broke", "comparison.head-when")
-    yield Finding(words.say("comparison.seeds-finding", count=len(shown.broken), total=shown.summary.runs))
-    title, styles = words.say("comparison.title-seeds"), ("cell", "", "named")
-    yield Table([*map(words.say, (*head, "comparison.head-again"))], rows, "runs", title, styles)
-    if more := len(shown.broken) - len(rows):
-        yield Paragraph(words.say("page.more-left-out", count=more, file="data/runs.csv"), "note")
+
+    display_names = cell_names(page_data.summary, words)
+    count_by_cell = Counter[str]()
+    rows = []
+    for run in failed_runs:
+        count_by_cell[run.cell] += 1
+        if count_by_cell[run.cell] <= _MAX_FAILED_RUNS_PER_CELL:
+            seed = Link(str(run.seed), _format_page_path(run)) if run.folder else str(run.seed)
+            failure_time = "" if run.first_bad_us is None else words.moment(run.first_bad_us)
+            rows.append((display_names[run.cell], seed, words.list(run.checks), failure_time, Code(run.command)))
+
+    heading_keys = (
+        "comparison.head-cell",
+        "comparison.head-seed",
+        "comparison.head-broke",
+        "comparison.head-when",
+        "comparison.head-again",
+    )
+    headings = [words.say(key) for key in heading_keys]
+    yield Finding(words.say("comparison.seeds-finding", count=len(failed_runs), total=page_data.summary.runs))
+    yield Table(headings, rows, "runs", words.say("comparison.title-seeds"), ("cell", "", "named"))
+    if omitted_count := len(failed_runs) - len(rows):
+        yield Paragraph(words.say("page.more-left-out", count=omitted_count, file="data/runs.csv"), "note")
 
 
-def some(names: Sequence[str], cells: int, words: Localizer) -> str:
-    """Cells by name, the first few of many; or that these are all."""
-    return words.say("comparison.every-cell") if len(names) == cells > 1 else _first(names, words)
+def some(names: Sequence[str], cell_count: int, words: Localizer) -> str:
+    """List cells by name, or say "every cell" if they are all of several. A long list is truncated."""
+    if cell_count > 1 and len(names) == cell_count:
+        return words.say("comparison.every-cell")
+    return _join_truncated(names, words)
 
 
 def seeds_named(seeds: Sequence[int], words: Localizer) -> str:
-    """`1 to 30`, or the first few of many."""
+    """List seeds, as a range such as `1 to 30` if they are consecutive. A long list is truncated."""
     if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[0] + len(seeds))):
         return words.say("comparison.between", low=str(seeds[0]), high=str(seeds[-1]))
-    return _first([str(seed) for seed in seeds], words)
+    return _join_truncated([str(seed) for seed in seeds], words)
 
 
-def _first(names: Sequence[str], words: Localizer) -> str:
-    shown, more = words.list(names[:_MOST_NAMED]), len(names) - _MOST_NAMED
-    return words.say("comparison.and-more", some=shown, count=more) if more > 0 else shown
+def _join_truncated(names: Sequence[str], words: Localizer) -> str:
+    listed_names = words.list(names[:_MAX_LISTED_NAMES])
+    omitted_count = len(names) - _MAX_LISTED_NAMES
+    if omitted_count > 0:
+        return words.say("comparison.and-more", some=listed_names, count=omitted_count)
+    return listed_names

@@ -1,6 +1,7 @@
-"""The figures of a comparison on its page: bars beside the cells, plots, and intervals and tests in folds.
+"""Builds the parts of a comparison's page that concern its metrics: bars in the overview grid, plots, and tables.
 
-A metric needs no code here: its name comes from the catalogue, and its unit decides how amounts are written.
+A cell of a comparison is one combination of variants, and is a row of the grid; a `GridCell` is one field of that row.
+A new metric needs no code here: its name comes from the sentence catalogue, and its unit decides its format.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,7 +13,7 @@ from ipchain.report.charts.scatter import Dimension, Point, Range, scatter
 from ipchain.report.comparison.answer import figure_name
 from ipchain.report.comparison.contrasts import telling_figures
 from ipchain.report.comparison.data import ComparisonShown, PlotShown
-from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold, Spread
+from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
 from ipchain.report.comparison.variants import Variants
 from ipchain.report.comparison.wording import UNIT, amount_of
 from ipchain.report.document.blocks import (
@@ -31,193 +32,270 @@ from ipchain.report.page.words import Localizer
 from ipchain.sentences.sentence import format_fact
 
 Column = tuple[str, Mapping[str, GridCell]]
-"""A heading, and the result of each cell."""
+"""A column of the overview grid: its heading, and its field for each cell of the comparison."""
 
-_WHYS: Final[Mapping[str, str]] = {
+_NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.TOO_FEW.value: "comparison.why-too-few",
     Why.ALL_EQUAL.value: "comparison.why-all-equal",
     Why.FEW_DIFFER.value: "comparison.why-few-differ",
     Why.BEYOND_RESAMPLES.value: "comparison.why-beyond",
     Why.TOO_SKEWED.value: "comparison.why-skewed",
 }
-_RANGES: Final = ("comparison.head-interval", "comparison.head-extremes", "comparison.head-difference-interval")
-_APART: Final = 0.1
-_SHARES_APART: Final = 0.01
-_NONE: Final = "\N{EN DASH}"
+_RANGE_COLUMNS: Final = ("comparison.head-interval", "comparison.head-extremes", "comparison.head-difference-interval")
+_NO_VALUE: Final = "\N{EN DASH}"
+
+# A metric gets a column in the grid if the means of its cells are this far apart.
+_MIN_RELATIVE_GAP: Final = 0.1
+_MIN_SHARE_GAP: Final = 0.01
 
 
 def cell_names(summary: ComparisonSummary, words: Localizer, without: str = "") -> dict[str, str]:
-    """`PBFT · equal` for `pbft+equal`. The axis `without` is left out."""
+    """Map each cell to its display name, such as `pbft+equal` to `PBFT · equal`. The axis `without` is left out."""
     variants = Variants(summary, words)
-    return {
-        cell.name: " · ".join(variants.name(axis, variant) for axis, variant in cell.choice.items() if axis != without)
-        for cell in summary.cells
-    }
+    display_names = {}
+    for cell in summary.cells:
+        labels = [variants.label_variant(axis, variant) for axis, variant in cell.choice.items() if axis != without]
+        display_names[cell.name] = " · ".join(labels)
+    return display_names
 
 
-def columns(shown: ComparisonShown, words: Localizer) -> tuple[list[Column], str]:
-    """The figures that differ between the cells, or all if none does; and a note that names the others."""
-    asked = telling_figures(shown.summary)
-    measured = _measured(asked)
-    drawn = [figure for figure in measured if _differs(figure)] or measured
-    runs = {(one.figure, one.cell): [value for _, value in one.values] for one in shown.numbers}
+def columns(page_data: ComparisonShown, words: Localizer) -> tuple[list[Column], str]:
+    """Build a column for each metric that differs between cells, or for all if none does, and a note on the others."""
+    requested_metrics = telling_figures(page_data.summary)
+    measured_metrics = _select_measured(requested_metrics)
+    column_metrics = [metric for metric in measured_metrics if _differs_between_cells(metric)] or measured_metrics
+    similar_metrics = [metric for metric in measured_metrics if metric not in column_metrics]
+    unmeasured_metrics = [metric for metric in requested_metrics if metric not in measured_metrics]
 
-    # A plugin's figure may be negative, and a bar cannot.
-    has_bars = {figure.name for figure in drawn if all((one.least or 0) >= 0 for one in figure.cells)}
+    def name_metrics(key: str, metrics: Sequence[FigureTold]) -> str:
+        if not metrics:
+            return ""
+        return words.say(key, figures=words.list(figure_name(metric, words) for metric in metrics))
 
-    def result(figure: FigureTold, cell: FigureInCell) -> GridCell:
-        if cell.mean.value is None:
-            return GridCell(words.say("charts.no_samples"))
-        rings = runs[figure.name, cell.cell] if cell.runs > 1 else ()
-        bar = Bar(cell.mean.value, runs=rings) if figure.name in has_bars else None
-        return GridCell(amount_of(cell.mean.value, figure.unit, words, 2, has_zeros=True), bar=bar)
-
-    def named(key: str, figures: Sequence[FigureTold]) -> str:
-        return words.say(key, figures=words.list(figure_name(one, words) for one in figures)) if figures else ""
-
+    has_several_runs = any(estimate.runs > 1 for metric in column_metrics for estimate in metric.cells)
     note = words.sentences(
-        words.say("comparison.bars") if any(cell.runs > 1 for one in drawn for cell in one.cells) else "",
-        named("comparison.alike", [figure for figure in measured if figure not in drawn]),
-        named("comparison.unmeasured", [figure for figure in asked if figure not in measured]),
+        words.say("comparison.bars") if has_several_runs else "",
+        name_metrics("comparison.alike", similar_metrics),
+        name_metrics("comparison.unmeasured", unmeasured_metrics),
     )
-    return [(_title(one, words), {cell.cell: result(one, cell) for cell in one.cells}) for one in drawn], note
+    return [_build_metric_column(page_data, metric, words) for metric in column_metrics], note
 
 
-def _measured(figures: Sequence[FigureTold]) -> list[FigureTold]:
-    return [figure for figure in figures if any(cell.runs for cell in figure.cells)]
+def _build_metric_column(page_data: ComparisonShown, metric: FigureTold, words: Localizer) -> Column:
+    """Show the mean of each cell as a number and a bar, and mark the single runs on the bar if there are several."""
+    values_by_cell = {
+        samples.cell: [value for _, value in samples.values]
+        for samples in page_data.numbers
+        if samples.figure == metric.name
+    }
+    # A plugin's metric may be negative, and a bar cannot.
+    has_bars = all((estimate.least or 0) >= 0 for estimate in metric.cells)
+
+    fields = {}
+    for estimate in metric.cells:
+        mean = estimate.mean.value
+        if mean is None:
+            fields[estimate.cell] = GridCell(words.say("charts.no_samples"))
+            continue
+        run_values = values_by_cell[estimate.cell] if estimate.runs > 1 else ()
+        bar = Bar(mean, runs=run_values) if has_bars else None
+        fields[estimate.cell] = GridCell(amount_of(mean, metric.unit, words, 2, has_zeros=True), bar=bar)
+    return _format_title(metric, words), fields
 
 
-def _differs(figure: FigureTold) -> bool:
-    means = [cell.mean.value for cell in figure.cells if cell.mean.value is not None]
+def _select_measured(metrics: Sequence[FigureTold]) -> list[FigureTold]:
+    return [metric for metric in metrics if any(estimate.runs for estimate in metric.cells)]
+
+
+def _differs_between_cells(metric: FigureTold) -> bool:
+    """Return whether the means of the cells are far apart, or some cells have none."""
+    means = [estimate.mean.value for estimate in metric.cells if estimate.mean.value is not None]
     gap = max(means) - min(means)
-    is_apart = gap > _APART * abs(min(means)) or (figure.unit == "share" and gap >= _SHARES_APART)
-    return is_apart or len(means) < len(figure.cells)
+    if gap > _MIN_RELATIVE_GAP * abs(min(means)):
+        return True
+    if metric.unit == "share" and gap >= _MIN_SHARE_GAP:
+        return True
+    return len(means) < len(metric.cells)
 
 
-def _title(figure: FigureTold, words: Localizer) -> str:
-    return format_fact(figure_name(figure, words), "capital", words.language)
+def _format_title(metric: FigureTold, words: Localizer) -> str:
+    return format_fact(figure_name(metric, words), "capital", words.language)
 
 
-def plots(shown: ComparisonShown, words: Localizer) -> Iterator[Figure]:
-    """The plots that the file asks for, as far as a cell has both figures."""
-    figures = {figure.name: figure for figure in shown.summary.figures}
-    for number, plot in enumerate(shown.plots, 1):
-        if plot.x in figures and plot.y in figures:
-            x, y = figures[plot.x], figures[plot.y]
-            if lines := _lines(shown.summary, plot, x, y, words):
-                title = words.say("compared.against", after=_title(y, words), before=figure_name(x, words))
-                across, up = Dimension(_title(x, words), x.unit), Dimension(_title(y, words), y.unit, plot.log)
-                yield scatter(f"plot-{number}", title, across, up, lines, plot.along, words)
+def plots(page_data: ComparisonShown, words: Localizer) -> Iterator[Figure]:
+    """Draw the scatter plots that the scenario asks for. A plot is left out if no cell has both of its metrics."""
+    metrics = {metric.name: metric for metric in page_data.summary.figures}
+    for number, plot in enumerate(page_data.plots, 1):
+        if plot.x not in metrics or plot.y not in metrics:
+            continue
+        x_metric, y_metric = metrics[plot.x], metrics[plot.y]
+        lines = _collect_plot_lines(page_data.summary, plot, x_metric, y_metric, words)
+        if not lines:
+            continue
+
+        title = words.say("compared.against", after=_format_title(y_metric, words), before=figure_name(x_metric, words))
+        x_axis = Dimension(_format_title(x_metric, words), x_metric.unit)
+        y_axis = Dimension(_format_title(y_metric, words), y_metric.unit, plot.log)
+        yield scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
 
 
-def _lines(
-    summary: ComparisonSummary, plot: PlotShown, x: FigureTold, y: FigureTold, words: Localizer
+def _collect_plot_lines(
+    summary: ComparisonSummary, plot: PlotShown, x_metric: FigureTold, y_metric: FigureTold, words: Localizer
 ) -> dict[str, list[Point]]:
-    names, of_line = cell_names(summary, words), cell_names(summary, words, without=plot.along)
-    cells = sorted(zip(summary.cells, x.cells, y.cells, strict=True), key=lambda one: plot.order.index(one[0].name))
-    lines: dict[str, list[Point]] = {name: [] for name in of_line.values()}
-    for cell, across, up in cells:
-        if across.mean.value is not None and up.mean.value is not None:
-            right, high = (Range(one.value or 0, one.low, one.high) for one in (across.mean, up.mean))
-            label, has_failed = cell.choice.get(plot.along, ""), cell.verdict == "does-not-hold"
-            lines[of_line[cell.name]].append(Point(names[cell.name], label, right, high, has_failed))
+    """Collect the points of each line, by the line's name. A line joins cells that differ only on `plot.along`."""
+    display_names = cell_names(summary, words)
+    line_by_cell = cell_names(summary, words, without=plot.along)
+    rows = list(zip(summary.cells, x_metric.cells, y_metric.cells, strict=True))
+    rows.sort(key=lambda row: plot.order.index(row[0].name))
+
+    lines: dict[str, list[Point]] = {name: [] for name in line_by_cell.values()}
+    for cell, x_estimate, y_estimate in rows:
+        x_mean, y_mean = x_estimate.mean, y_estimate.mean
+        if x_mean.value is None or y_mean.value is None:
+            continue
+        point = Point(
+            name=display_names[cell.name],
+            label=cell.choice.get(plot.along, ""),
+            x=Range(x_mean.value or 0, x_mean.low, x_mean.high),
+            y=Range(y_mean.value or 0, y_mean.low, y_mean.high),
+            has_failed=cell.verdict == "does-not-hold",
+        )
+        lines[line_by_cell[cell.name]].append(point)
     return {name: points for name, points in lines.items() if points}
 
 
-def fold(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
-    """A table for each figure: the cells with their intervals, and their differences to the baseline with tests."""
-    summary, names = shown.summary, cell_names(shown.summary, words)
-    figures = _measured(summary.figures)
-    if not figures:
+def fold(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+    """Yield the section with a table for each metric: estimates, intervals, and differences from the baseline."""
+    summary = page_data.summary
+    display_names = cell_names(summary, words)
+    metrics = _select_measured(summary.figures)
+    if not metrics:
         return
-    sure = words.units(f"{100 * summary.confidence:g} %")
-    yield Finding(words.say("comparison.figures-finding", count=len(figures), sure=sure))
-    tables = [[_row(one, cell, words) for cell in one.cells] for one in figures]
+    confidence = words.units(f"{100 * summary.confidence:g} %")
+    yield Finding(words.say("comparison.figures-finding", count=len(metrics), sure=confidence))
+
+    tables = [[_format_row(metric, estimate, words) for estimate in metric.cells] for metric in metrics]
+    column_keys = _select_columns(tables, metrics, len(summary.made_from.seeds))
+    headings = [words.say(key) for key in ("comparison.head-cell", *column_keys)]
+    styles = ["cell", *("range" if key in _RANGE_COLUMNS else "one" for key in column_keys)]
+    for number, (metric, rows) in enumerate(zip(metrics, tables, strict=True), 1):
+        title = _format_title(metric, words)
+        yield Heading(add_notes(title, (Code(metric.name), " · ", page_data.definitions[metric.metric])))
+        body = [
+            [display_names[estimate.cell], *map(row.get, column_keys)]
+            for estimate, row in zip(metric.cells, rows, strict=True)
+        ]
+        yield Table(headings, body, f"figure-{number}", title, styles)
+
+    notes = []
+    if len(display_names) > 1:
+        notes.append(words.say("comparison.figures-lead", baseline=display_names[summary.baseline]))
+    if "comparison.head-more" in column_keys:
+        notes.append(words.say("comparison.more-runs"))
+    yield Paragraph(words.sentences(*notes, _explain_missing_intervals(metrics, words)), "note")
+
+
+def _select_columns(tables: list[list[dict[str, str]]], metrics: Sequence[FigureTold], seed_count: int) -> list[str]:
+    """Select the columns that have a value in some table. The run count is omitted if every seed gave a value."""
     rows = [row for table in tables for row in table]
-    kept = [key for key in rows[0] if any(row[key] != _NONE for row in rows)]
-    if all(one.runs == len(summary.made_from.seeds) for figure in figures for one in figure.cells):
-        kept.remove("comparison.head-runs")
-    head = [words.say(key) for key in ("comparison.head-cell", *kept)]
-    styles = ["cell", *("range" if key in _RANGES else "one" for key in kept)]
-    for number, (figure, table) in enumerate(zip(figures, tables, strict=True), 1):
-        title = _title(figure, words)
-        yield Heading(add_notes(title, (Code(figure.name), " · ", shown.definitions[figure.metric])))
-        body = [[names[cell.cell], *map(row.get, kept)] for cell, row in zip(figure.cells, table, strict=True)]
-        yield Table(head, body, f"figure-{number}", title, styles)
-    spreads = [one.mean for figure in figures for one in figure.cells]
-    spreads += (one.mean for figure in figures for one in figure.differences)
-    lead = words.say("comparison.figures-lead", baseline=names[summary.baseline]) if len(names) > 1 else ""
-    more = words.say("comparison.more-runs") if "comparison.head-more" in kept else ""
-    yield Paragraph(words.sentences(lead, more, _why_none(spreads, words)), "note")
+    column_keys = [key for key in rows[0] if any(row[key] != _NO_VALUE for row in rows)]
+    if all(estimate.runs == seed_count for metric in metrics for estimate in metric.cells):
+        column_keys.remove("comparison.head-runs")
+    return column_keys
 
 
-def _row(figure: FigureTold, cell: FigureInCell, words: Localizer) -> dict[str, str]:
-    """By the key of each heading."""
-    unit, change = figure.unit, next((one for one in figure.differences if one.cell == cell.cell), None)
+def _format_row(metric: FigureTold, estimate: FigureInCell, words: Localizer) -> dict[str, str]:
+    """Format the table row of one cell, keyed by the sentence key of each column's heading."""
+    unit = metric.unit
+    difference = next((candidate for candidate in metric.differences if candidate.cell == estimate.cell), None)
     return {
-        "comparison.head-runs": words.number(cell.runs),
-        "comparison.head-mean": _amount(cell.mean.value, unit, words),
-        "comparison.head-interval": _between(cell.mean.low, cell.mean.high, unit, words),
-        "comparison.head-median": _amount(cell.median, unit, words),
-        "comparison.head-extremes": _between(cell.least, cell.greatest, unit, words),
-        **_change(change, unit, words),
-        "comparison.head-p": _p(change.adjusted_p if change else None),
-        "comparison.head-more": words.number(cell.more_runs) if cell.more_runs else _NONE,
+        "comparison.head-runs": words.number(estimate.runs),
+        "comparison.head-mean": _format_amount(estimate.mean.value, unit, words),
+        "comparison.head-interval": _format_range(estimate.mean.low, estimate.mean.high, unit, words),
+        "comparison.head-median": _format_amount(estimate.median, unit, words),
+        "comparison.head-extremes": _format_range(estimate.least, estimate.greatest, unit, words),
+        **_format_difference(difference, unit, words),
+        "comparison.head-p": _format_p_value(difference.adjusted_p if difference else None),
+        "comparison.head-more": words.number(estimate.more_runs) if estimate.more_runs else _NO_VALUE,
     }
 
 
-def only(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
-    """What each figure does when one axis changes. With one axis, these are the differences to the baseline."""
-    summary = shown.summary
+def only(page_data: ComparisonShown, words: Localizer) -> Iterator[Block]:
+    """Yield the section on how each metric changes when only one axis does.
+
+    With a single axis there is no such section, because it would repeat the differences from the baseline.
+    """
+    summary = page_data.summary
     if len(summary.axes) < 2 or not summary.only:
         return
-    figures, name = {figure.name: figure for figure in summary.figures}, Variants(summary, words).name
-    rows = [
-        (
-            words.say(
-                "comparison.change", axis=one.axis, before=name(one.axis, one.before), after=name(one.axis, one.after)
-            ),
-            words.list(name(*pair) for pair in one.same.items()),
-            _title(figures[one.figure], words),
-            *_change(one.change, figures[one.figure].unit, words).values(),
-        )
-        for one in summary.only
-    ]
-    head = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *_change(None, "", words))
+
+    metrics = {metric.name: metric for metric in summary.figures}
+    variants = Variants(summary, words)
+    rows = []
+    for effect in summary.only:
+        metric = metrics[effect.figure]
+        before = variants.label_variant(effect.axis, effect.before)
+        after = variants.label_variant(effect.axis, effect.after)
+        change = words.say("comparison.change", axis=effect.axis, before=before, after=after)
+        fixed_variants = words.list(variants.label_variant(axis, variant) for axis, variant in effect.same.items())
+        difference = _format_difference(effect.change, metric.unit, words)
+        rows.append((change, fixed_variants, _format_title(metric, words), *difference.values()))
+
+    difference_keys = _format_difference(None, "", words).keys()
+    heading_keys = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *difference_keys)
+    headings = [words.say(key) for key in heading_keys]
     yield Finding(words.say("comparison.only-lead"))
-    yield Table([*map(words.say, head)], rows, "changes", words.say("comparison.title-only"), ("named", "named"))
+    yield Table(headings, rows, "changes", words.say("comparison.title-only"), ("named", "named"))
 
 
-def _change(told: DifferenceTold | None, unit: str, words: Localizer) -> dict[str, str]:
-    value, low, high = (told.mean.value, told.mean.low, told.mean.high) if told else (None, None, None)
+def _format_difference(difference: DifferenceTold | None, unit: str, words: Localizer) -> dict[str, str]:
+    """Format a difference and its interval, keyed by the sentence keys of their headings."""
+    value = low = high = None
+    if difference is not None:
+        value, low, high = difference.mean.value, difference.mean.low, difference.mean.high
     return {
-        "comparison.head-difference": _amount(value, unit, words, signed=True),
-        "comparison.head-difference-interval": _between(low, high, unit, words, signed=True),
+        "comparison.head-difference": _format_amount(value, unit, words, signed=True),
+        "comparison.head-difference-interval": _format_range(low, high, unit, words, signed=True),
     }
 
 
-def _amount(value: float | None, unit: str, words: Localizer, *, signed: bool = False, like: float = 0) -> str:
+def _format_amount(value: float | None, unit: str, words: Localizer, *, signed: bool = False, like: float = 0) -> str:
+    """Format a value, or a `signed` difference, in the unit that suits it or the larger amount `like`."""
     if value is None:
-        return _NONE
+        return _NO_VALUE
     sign = "+" if signed and value > 0 else ""
     if signed and unit == "share":
         return words.say("comparison.points", value=sign + rounded(words, 100 * value, "", 2))
-    return sign + amount_of(value, unit, words, 2 if signed else 3, like=like, has_zeros=True)
+    digits = 2 if signed else 3
+    return sign + amount_of(value, unit, words, digits, like=like, has_zeros=True)
 
 
-def _between(low: float | None, high: float | None, unit: str, words: Localizer, *, signed: bool = False) -> str:
-    """Two amounts, with their unit once."""
+def _format_range(low: float | None, high: float | None, unit: str, words: Localizer, *, signed: bool = False) -> str:
+    """Format a range with its unit written once, or a single amount if both ends read the same."""
     if low is None or high is None:
-        return _NONE
-    first, last = (_amount(end, unit, words, signed=signed, like=max(-low, high)) for end in (low, high))
-    return last if first == last else words.say("comparison.between", low=UNIT.sub("", first), high=last)
+        return _NO_VALUE
+    magnitude = max(-low, high)
+    low_text = _format_amount(low, unit, words, signed=signed, like=magnitude)
+    high_text = _format_amount(high, unit, words, signed=signed, like=magnitude)
+    if low_text == high_text:
+        return high_text
+    return words.say("comparison.between", low=UNIT.sub("", low_text), high=high_text)
 
 
-def _p(p: float | None) -> str:
-    return _NONE if p is None else "<\N{NO-BREAK SPACE}0.001" if p < 0.001 else f"{p:.3f}"
+def _format_p_value(p_value: float | None) -> str:
+    if p_value is None:
+        return _NO_VALUE
+    if p_value < 0.001:
+        return "<\N{NO-BREAK SPACE}0.001"
+    return f"{p_value:.3f}"
 
 
-def _why_none(spreads: Sequence[Spread], words: Localizer) -> str:
-    whys = dict.fromkeys(one.no_interval for one in spreads if one.no_interval in _WHYS)
-    said = tuple(words.say(_WHYS[why]) for why in whys)
-    return words.say("comparison.no-interval", whys=format_fact(said, "s", words.language)) if said else ""
+def _explain_missing_intervals(metrics: Sequence[FigureTold], words: Localizer) -> str:
+    """Give the reasons why some estimates have no confidence interval. Empty if there is nothing to explain."""
+    means = [estimate.mean for metric in metrics for estimate in metric.cells]
+    means += (difference.mean for metric in metrics for difference in metric.differences)
+    reasons = dict.fromkeys(mean.no_interval for mean in means if mean.no_interval in _NO_INTERVAL_KEYS)
+    if not reasons:
+        return ""
+    clauses = tuple(words.say(_NO_INTERVAL_KEYS[reason]) for reason in reasons)
+    return words.say("comparison.no-interval", whys=format_fact(clauses, "s", words.language))

@@ -1,4 +1,4 @@
-"""Progress of a comparison: a bar on a terminal, otherwise lines at growing intervals."""
+"""Shows the progress of a comparison: as a bar on a terminal, and otherwise as lines at growing intervals."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -17,21 +17,22 @@ def silence(_standing: Standing) -> None:
 
 
 def bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
-    """The bar of a comparison. It is rarely redrawn: every processor is busy with runs, and a run takes a second."""
-    return redrawn_bar(stream, name, _describe, lambda standing: (standing.over, standing.total), per_s=2)
+    """Show a progress bar. It is redrawn rarely, because every processor is busy with runs and a run takes a second."""
+    return redrawn_bar(stream, name, _describe_progress, lambda standing: (standing.over, standing.total), per_s=2)
 
 
 @contextmanager
 def plain_lines(stream: TextIO, name: str) -> Iterator[OnProgress]:
-    """A line after two seconds, and then ever more rarely."""
-    yield periodic_lines(stream, name, _describe, first_us=2 * SECOND)
+    """Print a progress line after two seconds, and then at growing intervals."""
+    yield periodic_lines(stream, name, _describe_progress, first_us=2 * SECOND)
 
 
-def _describe(standing: Standing, elapsed_us: Micros) -> str:
-    there = f" ({standing.from_shelf} were there)" if standing.from_shelf else ""
-    if standing.is_open:
-        return f"{standing.over} runs so far{there} · {wall(elapsed_us)}"
-    made = standing.over - standing.from_shelf
-    left_us = elapsed_us * (standing.total - standing.over) // made if made else 0
-    left = f" · about {wall(left_us)} left" if left_us else ""
-    return f"{standing.over} of {standing.total} runs{there} · {wall(elapsed_us)}{left}"
+def _describe_progress(standing: Standing, elapsed_us: Micros) -> str:
+    cached_note = f" ({standing.from_shelf} were there)" if standing.from_shelf else ""
+    if standing.is_open:  # the total number of runs is not known yet
+        return f"{standing.over} runs so far{cached_note} · {wall(elapsed_us)}"
+
+    computed_runs = standing.over - standing.from_shelf
+    remaining_us = elapsed_us * (standing.total - standing.over) // computed_runs if computed_runs else 0
+    remaining_note = f" · about {wall(remaining_us)} left" if remaining_us else ""
+    return f"{standing.over} of {standing.total} runs{cached_note} · {wall(elapsed_us)}{remaining_note}"

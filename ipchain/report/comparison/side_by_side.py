@@ -1,4 +1,4 @@
-"""Compares stored runs. Runs that differ only in their seed form a cell.
+"""Compares stored runs side by side. Runs that differ only in their seed form a cell.
 
 A cell is named by what distinguishes it: scenario, overrides, or its cell in a comparison. Different scenarios share no
 random numbers, so no paired differences are taken between them.
@@ -31,11 +31,11 @@ from ipchain.sentences.visible_text import escape_controls
 FORMAT: Final = "ipchain.side-by-side/1"
 
 Choosing = Callable[[Sequence[str]], tuple[Compared, ...]]
-"""Selects figures from the available names. An empty result means the defaults."""
+"""Selects metrics from the available names. An empty result means the defaults."""
 
 
 class Side(Struct, frozen=True, kw_only=True):
-    """Runs that differ only in their seed."""
+    """One cell: runs that differ only in their seed."""
 
     name: str
     seeds: tuple[int, ...]
@@ -43,7 +43,7 @@ class Side(Struct, frozen=True, kw_only=True):
 
 
 class SideBySide(Struct, frozen=True, kw_only=True):
-    """Several runs in a table."""
+    """The result of comparing stored runs: their cells, and metrics (`figures`) with intervals and differences."""
 
     schema: Literal["ipchain.side-by-side/1"]
     note: str
@@ -55,74 +55,98 @@ class SideBySide(Struct, frozen=True, kw_only=True):
 
 
 def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosing) -> SideBySide:
-    """Group runs into cells, with intervals over their seeds. Raises UsageError for duplicate runs."""
+    """Group runs into cells, and estimate their metrics over the seeds. An empty `baseline` means the first cell.
+
+    Raises UsageError for a duplicate run or an unknown baseline.
+    """
+    cells = _group_into_cells(summaries)
+    if baseline and baseline not in cells:
+        raise UsageError(f"--baseline {baseline}: there is no such cell; cells: {', '.join(cells)}")
+
+    finished_runs = {
+        name: [_to_finished_run(name, runs[seed]) for seed in sorted(runs)] for name, runs in cells.items()
+    }
+    available_names = figures_of([run for runs in finished_runs.values() for run in runs])
+    metrics = choose(available_names) or _select_default_metrics(available_names)
+    baseline_cell = baseline or next(iter(cells))
+    estimates = weigh(finished_runs, metrics, baseline_cell, Bootstrap(0))
+
+    scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
+    pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
+    metric_summaries = []
+    for metric in figures_told(estimates):
+        differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
+        metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
+
+    return SideBySide(
+        schema=FORMAT,
+        note=SIMULATED,
+        cells=tuple(_summarize_cell(name, runs) for name, runs in cells.items()),
+        baseline=baseline_cell,
+        confidence=float(CONFIDENCE),
+        figures=tuple(metric_summaries),
+    )
+
+
+def side_lines(comparison: SideBySide) -> Iterator[Block]:
+    """Yield a terminal line for each cell with the verdicts of its runs, coloured if they all agree."""
+    width = max(len(escape_controls(cell.name)) for cell in comparison.cells)
+    for cell in comparison.cells:
+        verdicts = ", ".join(f"{count} {VERDICTS[verdict].lower()}" for verdict, count in cell.verdicts.items())
+        run_count = format_count(len(cell.seeds), "run")
+        common_verdict = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
+        text = f"  {escape_controls(cell.name):<{width}}  {run_count}: {verdicts}"
+        yield Paragraph(text, TONES[common_verdict] if common_verdict else "")
+    yield Paragraph(f"  {comparison.note}", "faint")
+    yield BLANK
+
+
+def _group_into_cells(summaries: Sequence[Summary]) -> dict[str, dict[int, Summary]]:
+    """Group runs by cell name and then by seed. Raises UsageError for a duplicate run."""
     cells: dict[str, dict[int, Summary]] = {}
-    for summary, name in zip(summaries, _names(summaries), strict=True):
+    for summary, name in zip(summaries, _name_cells(summaries), strict=True):
         runs = cells.setdefault(name, {})
         seed = summary.made_from.seed
         if seed in runs:
             raise UsageError(f"seed {seed} of {name} stands twice; name each run once")
         runs[seed] = summary
-    if baseline and baseline not in cells:
-        raise UsageError(f"--baseline {baseline}: there is no such cell; cells: {', '.join(cells)}")
-    finished = {name: [_finished(name, run) for _, run in sorted(runs.items())] for name, runs in cells.items()}
-    known = figures_of([run for runs in finished.values() for run in runs])
-    figures = choose(known) or tuple(
-        figure for name in DEFAULT_FIGURES if (figure := Compared(name, METRICS[name].stat)).name in known
-    )
-    against = baseline or next(iter(cells))
-    weighed = weigh(finished, figures, against, Bootstrap(0))
-    scenarios = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
-    told = tuple(
-        msgspec.structs.replace(
-            figure,
-            differences=tuple(one for one in figure.differences if scenarios[one.cell] == scenarios[against]),
-        )
-        for figure in figures_told(weighed)
-    )
-    return SideBySide(
-        schema=FORMAT,
-        note=SIMULATED,
-        cells=tuple(_side(name, runs) for name, runs in cells.items()),
-        baseline=against,
-        confidence=float(CONFIDENCE),
-        figures=told,
-    )
+    return cells
 
 
-def side_lines(side: SideBySide) -> Iterator[Block]:
-    """The cells with the verdicts of their runs, one line each."""
-    width = max(len(escape_controls(cell.name)) for cell in side.cells)
-    for cell in side.cells:
-        words = ", ".join(f"{count} {VERDICTS[word].lower()}" for word, count in cell.verdicts.items())
-        count = format_count(len(cell.seeds), "run")
-        only = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
-        yield Paragraph(f"  {escape_controls(cell.name):<{width}}  {count}: {words}", TONES[only] if only else "")
-    yield Paragraph(f"  {side.note}", "faint")
-    yield BLANK
+def _name_cells(summaries: Sequence[Summary]) -> Iterator[str]:
+    """Yield the name of each run's cell. Different cells that would have the same name are numbered.
 
-
-def _names(summaries: Sequence[Summary]) -> Iterator[str]:
-    """The cell of each run; a number tells apart what would be called the same.
-
-    A cell has runs with the same inputs except the seed. Two releases may give two traces for one seed.
+    Two releases may give different traces for the same inputs and seed. Such runs go into separate cells.
     """
-    names: dict[object, str] = {}
-    traces: dict[object, dict[str, int]] = {}
+    name_by_key: dict[object, str] = {}
+    trace_indices_by_run: dict[object, dict[str, int]] = {}
     for summary in summaries:
         origin = summary.made_from
-        kind = origin.scenario, origin.overrides, tuple(origin.cell.items()), origin.scenario_sha256, origin.signatures
-        seen = traces.setdefault((kind, origin.seed), {})
-        key = kind, seen.setdefault(summary.trace_sha256, len(seen))
-        name = shown = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
+        variants = tuple(origin.cell.items())
+        inputs = (origin.scenario, origin.overrides, variants, origin.scenario_sha256, origin.signatures)
+        trace_indices = trace_indices_by_run.setdefault((inputs, origin.seed), {})
+        trace_index = trace_indices.setdefault(summary.trace_sha256, len(trace_indices))
+
+        base_name = " ".join((origin.scenario, *origin.cell.values(), *origin.overrides))
+        unique_name = base_name
         number = 1
-        while shown in names.values():
+        while unique_name in name_by_key.values():
             number += 1
-            shown = f"{name} ({number})"
-        yield names.setdefault(key, shown)
+            unique_name = f"{base_name} ({number})"
+        yield name_by_key.setdefault((inputs, trace_index), unique_name)
 
 
-def _finished(cell: str, summary: Summary) -> FinishedRun:
+def _select_default_metrics(available_names: Sequence[str]) -> tuple[Compared, ...]:
+    defaults = (Compared(name, METRICS[name].stat) for name in DEFAULT_FIGURES)
+    return tuple(metric for metric in defaults if metric.name in available_names)
+
+
+def _to_finished_run(cell: str, summary: Summary) -> FinishedRun:
+    values = {
+        f"{metric.name}.{statistic}": str(Fraction(value))
+        for metric in summary.metrics
+        for statistic, value in metric.stats.items()
+    }
     return FinishedRun(
         cell=cell,
         seed=summary.made_from.seed,
@@ -130,16 +154,14 @@ def _finished(cell: str, summary: Summary) -> FinishedRun:
         ended_at_us=summary.ended_at_us,
         trace_sha256=summary.trace_sha256,
         findings=(),
-        figures={
-            f"{one.name}.{stat}": str(Fraction(value)) for one in summary.metrics for stat, value in one.stats.items()
-        },
+        figures=values,
         warm_up_us=0,
         settled=None,
     )
 
 
-def _side(name: str, runs: dict[int, Summary]) -> Side:
-    counts: dict[VerdictWord, int] = {}
+def _summarize_cell(name: str, runs: dict[int, Summary]) -> Side:
+    verdict_counts: dict[VerdictWord, int] = {}
     for run in runs.values():
-        counts[run.verdict] = counts.get(run.verdict, 0) + 1
-    return Side(name=name, seeds=tuple(sorted(runs)), verdicts=counts)
+        verdict_counts[run.verdict] = verdict_counts.get(run.verdict, 0) + 1
+    return Side(name=name, seeds=tuple(sorted(runs)), verdicts=verdict_counts)

@@ -1,4 +1,8 @@
-"""`summary.json` of a comparison: the contract with scripts. It is versioned; a field never changes its meaning.
+"""Defines `summary.json` of a comparison. Scripts rely on it, so it is versioned and a field never changes its meaning.
+
+A comparison varies one or more axes, such as the consensus model. A cell has one variant of each axis, and is run once
+for each seed. A "figure" is one statistic of a metric, such as `time_to_final.p95`. The class names are part of the
+published JSON Schema; a name that ends in `Told` is the summary's form of that thing.
 
 Equal comparisons give equal bytes. The file has no wall-clock time, host or path, and does not depend on caching,
 processors or cluster.
@@ -34,7 +38,7 @@ class ComparedFrom(Struct, frozen=True, kw_only=True):
 
 
 class AxisTold(Struct, frozen=True):
-    """What varies."""
+    """One axis of the comparison: a scenario key, and the variants that it takes."""
 
     key: Annotated[str, Meta(description="key of the scenario")]
     variants: tuple[str, ...]
@@ -42,7 +46,7 @@ class AxisTold(Struct, frozen=True):
 
 
 class OverloadTold(Struct, frozen=True, kw_only=True):
-    """The runs of a cell whose register was offered more than it could finish, and the means over them."""
+    """The runs of a cell that were offered more requests than the register could finish, and the means over them."""
 
     runs: int
     offered: Annotated[float, Meta(description="requests per second")]
@@ -51,7 +55,7 @@ class OverloadTold(Struct, frozen=True, kw_only=True):
 
 
 class CellTold(Struct, frozen=True, kw_only=True):
-    """One cell and its result."""
+    """One cell, which is a combination of one variant of each axis, and its result."""
 
     name: str
     choice: Annotated[dict[str, str], Meta(description="variant by axis")]
@@ -70,7 +74,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):
-    """One check in one cell, as counts of runs."""
+    """The result of one check in one cell: the number of runs that passed (`held`), failed (`broke`), and so on."""
 
     cell: str
     verdict: CheckWord
@@ -90,7 +94,7 @@ class CheckInCell(Struct, frozen=True, kw_only=True):
 
 
 class CheckTold(Struct, frozen=True, kw_only=True):
-    """One check over its cells. Expectations come first, in the order of the file; then guarantees."""
+    """One check, with its result in each cell. Expectations are listed in the order of the file, before guarantees."""
 
     id: str
     kind: str
@@ -107,13 +111,15 @@ class CheckTold(Struct, frozen=True, kw_only=True):
     about: Annotated[str, Meta(description="the guarantee that it names, or the caption of its step; or empty")] = ""
     outcome: Annotated[str, Meta(description="how that step or its motion must end; or empty")] = ""
 
-    def is_idle_in(self, part: CheckInCell) -> bool:
-        """True for a built-in guarantee that found nothing to check in any run of this cell."""
-        return self.built_in and not (part.held + part.broke + part.untested + part.left_over)
+    def is_idle_in(self, cell_result: CheckInCell) -> bool:
+        """Return whether this is a built-in guarantee that found nothing to check in any run of the cell."""
+        return self.built_in and not (
+            cell_result.held + cell_result.broke + cell_result.untested + cell_result.left_over
+        )
 
 
 class Spread(Struct, frozen=True, kw_only=True):
-    """An estimate with its interval. `no_interval` says why there is none."""
+    """An estimate with its confidence interval. If there is no interval, `no_interval` gives the reason."""
 
     value: Number | None
     low: Number | None
@@ -122,7 +128,7 @@ class Spread(Struct, frozen=True, kw_only=True):
 
 
 class FigureInCell(Struct, frozen=True, kw_only=True):
-    """One figure of one cell: one number of each run, and what they say together."""
+    """The statistics of one metric in one cell, computed from one value per run."""
 
     cell: str
     runs: Annotated[int, Meta(description="runs that have a number")]
@@ -137,7 +143,7 @@ class FigureInCell(Struct, frozen=True, kw_only=True):
 
 
 class DifferenceTold(Struct, frozen=True, kw_only=True):
-    """The difference of one figure between two cells, paired by seed."""
+    """The difference in one metric between a cell and its baseline, with runs paired by seed."""
 
     cell: str
     baseline: str
@@ -149,7 +155,7 @@ class DifferenceTold(Struct, frozen=True, kw_only=True):
 
 
 class FigureTold(Struct, frozen=True, kw_only=True):
-    """One figure that is compared, in every cell."""
+    """One statistic of a metric, with its estimate in every cell and the differences from the baseline."""
 
     name: Annotated[str, Meta(description="metric.statistic")]
     metric: str
@@ -162,7 +168,7 @@ class FigureTold(Struct, frozen=True, kw_only=True):
 
 
 class OnlyOne(Struct, frozen=True, kw_only=True):
-    """What one figure does when only one axis changes and everything else stays."""
+    """The change in one metric when a single axis goes from `before` to `after` and the other axes stay fixed."""
 
     axis: str
     before: str
@@ -173,7 +179,7 @@ class OnlyOne(Struct, frozen=True, kw_only=True):
 
 
 class WarmUp(Struct, frozen=True, kw_only=True):
-    """The initial part of the runs that the figures exclude."""
+    """The initial part of the runs that the metrics exclude."""
 
     stated_us: Annotated[int | None, Meta(description="as the file states it; null: found in every run by MSER-5")]
     least_us: int
@@ -183,7 +189,7 @@ class WarmUp(Struct, frozen=True, kw_only=True):
 
 
 class ReplyInCell(Struct, frozen=True, kw_only=True):
-    """The runs of one cell that gave one answer."""
+    """The runs of one cell that gave the same answer to a question."""
 
     cell: str
     seeds: tuple[int, ...]
@@ -192,7 +198,7 @@ class ReplyInCell(Struct, frozen=True, kw_only=True):
 
 
 class QuestionTold(Struct, frozen=True, kw_only=True):
-    """One question of the file, and what each run answered."""
+    """One question of the scenario file, and what each run answered."""
 
     kind: str
     slots: Annotated[dict[str, str], Meta(description="as 'ask' writes them")]
@@ -202,7 +208,7 @@ class QuestionTold(Struct, frozen=True, kw_only=True):
 
 
 class ComparisonAnswer(Struct, frozen=True, kw_only=True):
-    """What the runs showed, in sentences."""
+    """The results of the comparison, in sentences."""
 
     sentences: Annotated[
         tuple[LocalizedText, ...],
@@ -213,19 +219,21 @@ class ComparisonAnswer(Struct, frozen=True, kw_only=True):
     unknown: Annotated[tuple[LocalizedText, ...], Meta(description="what these runs leave open")]
 
     def text(self, language: Language = ENGLISH) -> str:
-        """The sentences as one text."""
-        return template(language, "language", "space").join(one.in_language(language) for one in self.sentences)
+        """Join the headline sentences into one text."""
+        space = template(language, "language", "space")
+        return space.join(sentence.in_language(language) for sentence in self.sentences)
 
     def tab(self, language: Language = ENGLISH) -> str:
-        """The text for a browser's tab. A cross in front says that the register is not whole."""
-        return self.text(language) if self.register == "whole" else f"\N{MULTIPLICATION X} {self.text(language)}"
+        """Return the title for a browser tab. It begins with a cross if the register failed in some run."""
+        text = self.text(language)
+        return text if self.register == "whole" else f"\N{MULTIPLICATION X} {text}"
 
     def __str__(self) -> str:
         return self.text()
 
 
 class ComparisonSummary(Struct, frozen=True, kw_only=True):
-    """What a comparison showed."""
+    """The results of a comparison. `left_over` counts the planned runs that never started."""
 
     schema: Literal["ipchain.comparison/1"]
     answer: Annotated[ComparisonAnswer | None, Meta(description="what the runs showed; older files lack it")] = None
@@ -255,16 +263,24 @@ class ComparisonSummary(Struct, frozen=True, kw_only=True):
     questions: Annotated[tuple[QuestionTold, ...], Meta(description="empty if the file asks nothing")] = ()
 
     def broken_in(self, cell: CellTold) -> tuple[str, ...]:
-        """The guarantees that broke in a run of this cell without failing the cell.
+        """List the guarantees that a run of this cell violated without failing the cell.
 
-        The model did not promise them, for example because an office lies under a model that trusts its members.
+        The model did not promise them, for example because an office is Byzantine under a model that trusts its
+        members.
         """
         if cell.verdict == "does-not-hold":
             return ()
+
         return tuple(
             check.id
             for check in self.checks
-            for part in check.cells
-            if part.cell == cell.name
-            and (part.held if check.kind == "violates" else check.kind in BREAKABLE and part.broke)
+            for cell_result in check.cells
+            if cell_result.cell == cell.name and _shows_violation(check, cell_result)
         )
+
+
+def _shows_violation(check: CheckTold, cell_result: CheckInCell) -> bool:
+    """Return whether the check saw a guarantee violated. A check of the kind `violates` holds in that case."""
+    if check.kind == "violates":
+        return bool(cell_result.held)
+    return check.kind in BREAKABLE and bool(cell_result.broke)

@@ -1,6 +1,6 @@
-"""The tables of a comparison: one row for each run, and one for each check of each run.
+"""Builds the data tables of a comparison: one with a row for each run, and one with a row for each check of each run.
 
-Not here: estimates over runs, which stand in its summary.
+A cell is one combination of the variants that are compared. Estimates over several runs are in the summary instead.
 """
 
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from ipchain.report.summary import number
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.metric_words import ANY_METRIC
 
-_OF_RUN = (
+_RUN_COLUMNS = (
     Column("cell", "text", "name of the cell"),
     Column("seed", "whole", "the one source of chance of the run"),
     Column("verdict", "text", "over everything that must hold in every run"),
@@ -23,7 +23,7 @@ _OF_RUN = (
     Column("settled", "yes-no", "a steady state was seen; missing where none was looked for"),
     Column("trace_sha256", "text", "over all events of the run, in order"),
 )
-_OF_CHECK = (
+_CHECK_COLUMNS = (
     Column("cell", "text", "name of the cell"),
     Column("seed", "whole", "the one source of chance of the run"),
     Column("id", "text", "name of the check"),
@@ -39,15 +39,15 @@ _OF_CHECK = (
 
 
 def comparison_tables(comparison: Comparison) -> tuple[Table, ...]:
-    """`runs` and `expectations`, in the order of cells and seeds."""
+    """Build the tables `runs` and `expectations`, ordered by cell and seed."""
     return runs_table(comparison), expectations_table(comparison)
 
 
 def runs_table(comparison: Comparison) -> Table:
-    """One row for each run: its cell, its seed, its verdict, every figure that any run has."""
-    axes = tuple(Column(axis.key, "text", "variant of this axis") for axis in comparison.comparing.axes)
-    names = new_ones_last(sorted({name for run in comparison.runs for name in run.figures}))
-    figures = tuple(Column(name, "number", _meaning(name)) for name in names)
+    """Build a table with a row for each run: its cell, seed and verdict, and every metric that any run measured."""
+    metric_names = new_ones_last(sorted({name for run in comparison.runs for name in run.figures}))
+    metric_columns = tuple(Column(name, "number", _describe_metric(name)) for name in metric_names)
+    columns = (*_insert_axis_columns(_RUN_COLUMNS, comparison), *metric_columns)
     rows = tuple(
         (
             run.cell,
@@ -59,58 +59,68 @@ def runs_table(comparison: Comparison) -> Table:
             run.warm_up_us,
             run.settled,
             run.trace_sha256,
-            *(_figure(run, name) for name in names),
+            *(_read_metric(run, name) for name in metric_names),
         )
         for run in comparison.runs
     )
-    return with_swept(Table("runs", "run", (_OF_RUN[0], *axes, *_OF_RUN[1:], *figures), rows), comparison)
+    return with_swept(Table("runs", "run", columns, rows), comparison)
 
 
 def expectations_table(comparison: Comparison) -> Table:
-    """One row for each check of each run."""
-    axes = tuple(Column(axis.key, "text", "variant of this axis") for axis in comparison.comparing.axes)
-    columns = (_OF_CHECK[0], *axes, *_OF_CHECK[1:])
-    return with_swept(Table("expectations", "check x run", columns, tuple(_findings(comparison))), comparison)
+    """Build a table with a row for each check of each run."""
+    columns = _insert_axis_columns(_CHECK_COLUMNS, comparison)
+    rows = tuple(_list_check_rows(comparison))
+    return with_swept(Table("expectations", "check x run", columns, rows), comparison)
 
 
 def with_swept(table: Table, comparison: Comparison) -> Table:
-    """A table that has the column `cell`, with a last column for each setting that is swept as a number."""
+    """Append a column for each numeric setting that the comparison sweeps. The table must have a `cell` column."""
     if comparison.comparing.needs:
         return table  # the trials of advice differ in everything, and sweep nothing
-    swept = tuple(numbers_of(comparison.scenario, comparison.cells))
-    cell = [column.name for column in table.columns].index("cell")
-    columns = (Column(one.name, "number", f"the setting {one.path} of the cell") for one in swept)
-    rows = tuple((*row, *(one.values.get(str(row[cell])) for one in swept)) for row in table.rows)
-    return Table(table.name, table.grain, (*table.columns, *columns), rows)
+
+    settings = tuple(numbers_of(comparison.scenario, comparison.cells))
+    columns = (Column(setting.name, "number", f"the setting {setting.path} of the cell") for setting in settings)
+    cell_index = [column.name for column in table.columns].index("cell")
+    rows = []
+    for row in table.rows:
+        cell = str(row[cell_index])
+        rows.append((*row, *(setting.values.get(cell) for setting in settings)))
+    return Table(table.name, table.grain, (*table.columns, *columns), tuple(rows))
 
 
-def _findings(comparison: Comparison) -> Iterator[tuple[Value, ...]]:
+def _insert_axis_columns(columns: tuple[Column, ...], comparison: Comparison) -> tuple[Column, ...]:
+    """Insert a column for each axis after the first column, which names the cell."""
+    axis_columns = (Column(axis.key, "text", "variant of this axis") for axis in comparison.comparing.axes)
+    return (columns[0], *axis_columns, *columns[1:])
+
+
+def _list_check_rows(comparison: Comparison) -> Iterator[tuple[Value, ...]]:
     for run in comparison.runs:
-        cell = comparison.cells[run.cell]
-        written = {one.id: one for one in cell.expect}
+        scenario = comparison.cells[run.cell]
+        expectations = {expectation.id: expectation for expectation in scenario.expect}
         for finding in run.findings:
-            asked = written.get(finding.id)
+            expectation = expectations.get(finding.id)
             yield (
                 run.cell,
-                *(variant for _, variant in cell.cell),
+                *(variant for _, variant in scenario.cell),
                 run.seed,
                 finding.id,
                 finding.built_in,
-                finding.severity if asked is None else asked.severity,
+                finding.severity if expectation is None else expectation.severity,
                 finding.word,
                 finding.observed,
                 finding.checks,
                 finding.first_bad_us,
                 " ".join(finding.offices),
-                0 if asked is None else asked.line,
+                0 if expectation is None else expectation.line,
             )
 
 
-def _figure(run: FinishedRun, name: str) -> float | None:
+def _read_metric(run: FinishedRun, name: str) -> float | None:
     value = run.figure(name)
     return None if value is None else float(number(value))
 
 
-def _meaning(name: str) -> str:
-    metric, _, stat = name.partition(".")
-    return f"{stat} in {ANY_METRIC[metric].stored_unit}: {ANY_METRIC[metric].definition}"
+def _describe_metric(name: str) -> str:
+    metric, _, statistic = name.partition(".")
+    return f"{statistic} in {ANY_METRIC[metric].stored_unit}: {ANY_METRIC[metric].definition}"

@@ -1,4 +1,7 @@
-"""A comparison on a terminal: the answer, the cells, what differs and what is not known; tables on request."""
+"""Formats a comparison for the terminal: its answer, cells, checks, differences and caveats, and tables on request.
+
+A cell is one combination of the variants that are compared.
+"""
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -8,7 +11,7 @@ from ipchain.answers.model import RegisterState
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
 from ipchain.report.comparison.answer import answer_of, registers_of
-from ipchain.report.comparison.summary import CheckTold, ComparisonSummary, FigureTold
+from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.wording import (
     assumptions,
     cells_told,
@@ -29,18 +32,18 @@ from ipchain.sentences.visible_text import escape_controls
 
 say: Final = Section("terminal")
 
-_ENDED = {
+_EARLY_END_MESSAGES = {
     "interrupted": say("comparison-interrupted"),
     "budget": say("comparison-budget"),
     "failed": say("comparison-failed"),
 }
 
 
-def header(planned: PlannedComparison, version: str, how: str) -> Paragraph:
-    """What is compared. `how` its runs are played: simulated, or live."""
+def header(planned: PlannedComparison, version: str, mode: str) -> Paragraph:
+    """Format the opening line, which says what is compared. `mode` says whether the runs are simulated or live."""
     parts = [
         f"ipchain {version}",
-        how,
+        mode,
         planned.scenario.name,
         format_count(len(planned.cells), "cell"),
         format_count(len(planned.seeds), "seed"),
@@ -51,132 +54,180 @@ def header(planned: PlannedComparison, version: str, how: str) -> Paragraph:
 
 
 def answer_lines(summary: ComparisonSummary) -> Iterator[Block]:
-    """The first lines: what the runs showed. Questions and their answers have a line each."""
-    answer, questions = answer_of(summary), {one.question.en for one in summary.questions}
-    for place, said in enumerate([one.en for one in answer.sentences] if questions else [answer.text()]):
-        yield Paragraph(said, "" if said in questions else "strong" if place or answer.register == "whole" else "bad")
+    """Yield the answer. If the scenario asks questions, each question and each answer gets a line of its own."""
+    answer = answer_of(summary)
+    question_texts = {question.question.en for question in summary.questions}
+    lines = [sentence.en for sentence in answer.sentences] if question_texts else [answer.text()]
+    for index, line in enumerate(lines):
+        if line in question_texts:
+            yield Paragraph(line, "")
+        elif index == 0 and answer.register != "whole":
+            yield Paragraph(line, "bad")
+        else:
+            yield Paragraph(line, "strong")
 
 
 def comparison_lines(
     summary: ComparisonSummary, *, made: int, took_us: Micros, verbose: int, tables: bool = False
 ) -> Iterator[Block]:
-    """Cells, checks and differences. `made` runs were played now, the others were there already."""
-    there = summary.runs - made
-    text = f"  played    {format_count(made, 'run')} in {wall(took_us)}"
-    yield Paragraph(f"{text}, {there} were there already" if there else text, "faint")
+    """Yield the cells, checks and differences. `made` counts the runs executed now; the others were cached."""
+    cached_count = summary.runs - made
+    timing = f"  played    {format_count(made, 'run')} in {wall(took_us)}"
+    yield Paragraph(f"{timing}, {cached_count} were there already" if cached_count else timing, "faint")
     yield BLANK
-    yield from _cells(summary)
+    yield from _format_cells(summary)
     yield BLANK
-    yield from _checks(summary, verbose=verbose)
-    if tables or verbose:
+    yield from _format_checks(summary, verbose=verbose)
+
+    shows_tables = tables or verbose
+    if shows_tables:
         yield from figure_lines(summary.figures, summary.baseline, summary.confidence)
-    for sentence in assumptions(summary) if tables or verbose else dict.fromkeys(c.caution for c in summary.cells):
-        yield Paragraph(f"  {sentence}", "faint")
+    notes = assumptions(summary) if shows_tables else dict.fromkeys(cell.caution for cell in summary.cells)
+    for note in notes:
+        yield Paragraph(f"  {note}", "faint")
     yield Paragraph(f"  {summary.note}", "faint")
-    if summary.ended in _ENDED:
-        yield Paragraph(f"  {_ENDED[summary.ended]}", "doubt")
+    if summary.ended in _EARLY_END_MESSAGES:
+        yield Paragraph(f"  {_EARLY_END_MESSAGES[summary.ended]}", "doubt")
     yield BLANK
-    answer = answer_of(summary)
-    yield from (Paragraph(f"  {one.en}") for one in answer.differences if one not in answer.sentences)
-    if answer.unknown:
-        yield Paragraph("  " + say("not-known"), "doubt")
-    yield from (Paragraph(f"    {one.en}") for one in answer.unknown)
-    if summary.figures and not (tables or verbose):
+
+    yield from _format_differences_and_caveats(summary)
+    if summary.figures and not shows_tables:
         yield Paragraph("  " + say("more-tables"), "faint")
     yield BLANK
 
 
-def figure_lines(figures: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
-    """Every figure with a row for each cell, and the differences to the baseline below."""
-    for figure in figures:
-        yield labelled(f"  {figure.name}", "strong", "", f"  {figure.definition}")
-        sure = f"{100 * confidence:g} % interval"
-        head = ("cell", "runs", "mean", sure, "median", "least to greatest")
-        yield Table(head, [figure_row(figure, cell) for cell in figure.cells])
-        if figure.differences:
-            less = (f"less {baseline}", "pairs", "difference", sure, "p, adjusted")
-            yield Table(less, [difference_row(figure, one) for one in figure.differences])
+def _format_differences_and_caveats(summary: ComparisonSummary) -> Iterator[Block]:
+    answer = answer_of(summary)
+    for difference in answer.differences:
+        if difference not in answer.sentences:
+            yield Paragraph(f"  {difference.en}")
+    if answer.unknown:
+        yield Paragraph("  " + say("not-known"), "doubt")
+    for caveat in answer.unknown:
+        yield Paragraph(f"    {caveat.en}")
+
+
+def figure_lines(metrics: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
+    """Yield a table for each metric with a row for each cell, and below it the differences from the baseline."""
+    interval_heading = f"{100 * confidence:g} % interval"
+    for metric in metrics:
+        yield labelled(f"  {metric.name}", "strong", "", f"  {metric.definition}")
+        headings = ("cell", "runs", "mean", interval_heading, "median", "least to greatest")
+        yield Table(headings, [figure_row(metric, estimate) for estimate in metric.cells])
+        if metric.differences:
+            difference_headings = (f"less {baseline}", "pairs", "difference", interval_heading, "p, adjusted")
+            yield Table(difference_headings, [difference_row(metric, difference) for difference in metric.differences])
         yield BLANK
 
 
-def conclusion(summary: ComparisonSummary, folder: Path, reproduce: str, code: int) -> Iterator[Block]:
-    """The last lines: the verdict over all cells, where to read on, how to do it again."""
-    left = f"; {summary.left_over} of {summary.left_over + summary.runs} runs never made" if summary.left_over else ""
-    said = f"  {cells_told(summary)}{left} · {folder / 'report.html'}"
-    word, tone = _word(summary.verdict, answer_of(summary).register)
-    yield labelled(f"  {word:<14}", tone, said)
-    yield Paragraph(f"  Reproduce: {reproduce}        exit {code}")
+def conclusion(summary: ComparisonSummary, folder: Path, reproduce: str, exit_code: int) -> Iterator[Block]:
+    """Yield the closing lines: the overall verdict, the path of the report, and the command that reproduces it."""
+    planned_count = summary.left_over + summary.runs
+    unfinished_note = f"; {summary.left_over} of {planned_count} runs never made" if summary.left_over else ""
+    text = f"  {cells_told(summary)}{unfinished_note} · {folder / 'report.html'}"
+    label, tone = _choose_label_and_tone(summary.verdict, answer_of(summary).register)
+    yield labelled(f"  {label:<14}", tone, text)
+    yield Paragraph(f"  Reproduce: {reproduce}        exit {exit_code}")
 
 
 def broken_line(summary: ComparisonSummary) -> tuple[Block, ...]:
-    """The very last line of a command, if the register did not stay whole: the exit code may be 0 all the same."""
+    """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
     answer = answer_of(summary)
     if answer.register == "whole":
         return ()
-    said = f"  {summary.made_from.scenario}: {answer.sentences[0].en}"
-    return (labelled(f"  {answer.register.upper():<14}", "bad", said),)
+    text = f"  {summary.made_from.scenario}: {answer.sentences[0].en}"
+    return (labelled(f"  {answer.register.upper():<14}", "bad", text),)
 
 
-def _word(verdict: VerdictWord, register: RegisterState) -> tuple[str, Tone]:
-    """A broken register is never shown as success, even if the file expected it."""
-    return verdict_word(verdict, register), TONES[verdict] if register == "whole" else "bad"
+def _choose_label_and_tone(verdict: VerdictWord, register: RegisterState) -> tuple[str, Tone]:
+    """Choose how to show a verdict. A failed register never looks like success, even if the scenario expected it."""
+    tone: Tone = TONES[verdict] if register == "whole" else "bad"
+    return verdict_word(verdict, register), tone
 
 
-def _cells(summary: ComparisonSummary) -> Iterator[Block]:
+def _format_cells(summary: ComparisonSummary) -> Iterator[Block]:
     registers = registers_of(summary)
     width = max(len(cell.name) for cell in summary.cells)
     for cell in summary.cells:
-        total = cell.runs + cell.left_over
-        word, tone = _word(cell.verdict, registers[cell.name])
-        mark = "  baseline" if cell.name == summary.baseline else ""
-        runs = "run holds" if total == 1 else "runs hold"
-        if registers[cell.name] != "whole":
-            runs = say("runs-meet", total=total)
-        text = f"  {escape_controls(cell.name):<{width}}  {cell.holding} of {total} {runs}"
-        left = f", {cell.left_over} never played" if cell.left_over else ""
-        broken = summary.broken_in(cell)
-        but = "; " + say("broke", checks=", ".join(broken)) if broken else ""
-        but += "; " + say("runs-stalled", count=cell.stalled) if cell.stalled else ""
-        but += "; " + say("runs-overloaded", count=cell.overload.runs) if cell.overload else ""
-        yield labelled(f"  {word:<14}", tone, f"{text}{left}{but}", mark)
+        register = registers[cell.name]
+        label, tone = _choose_label_and_tone(cell.verdict, register)
+        text = f"  {escape_controls(cell.name):<{width}}  {_describe_cell_runs(summary, cell, register)}"
+        baseline_mark = "  baseline" if cell.name == summary.baseline else ""
+        yield labelled(f"  {label:<14}", tone, text, baseline_mark)
 
 
-def _checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Block]:
-    """What does not hold or was not tested, cell by cell; the rest by number."""
-    silent = waiting = 0
+def _describe_cell_runs(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
+    """Say how many runs of a cell passed, and mention missing runs, violated guarantees, stalls and overload."""
+    total = cell.runs + cell.left_over
+    if register != "whole":
+        outcome: str = say("runs-meet", total=total)
+    elif total == 1:
+        outcome = "run holds"
+    else:
+        outcome = "runs hold"
+
+    text = f"{cell.holding} of {total} {outcome}"
+    if cell.left_over:
+        text += f", {cell.left_over} never played"
+    if violated_ids := summary.broken_in(cell):
+        text += "; " + say("broke", checks=", ".join(violated_ids))
+    if cell.stalled:
+        text += "; " + say("runs-stalled", count=cell.stalled)
+    if cell.overload:
+        text += "; " + say("runs-overloaded", count=cell.overload.runs)
+    return text
+
+
+def _format_checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Block]:
+    """Yield the checks that failed or were not tested, cell by cell. The others are only counted, unless `verbose`."""
+    passed_count = 0
+    unfinished_count = 0
     for check in summary.checks:
-        if not verbose and _only_waits(check):
-            waiting += 1
+        if not verbose and _only_lacks_runs(check):
+            unfinished_count += 1
             continue
-        shown = [part for part in check.cells if verbose or part.verdict != "holds"]
-        if check.built_in and not verbose:
-            shown = [part for part in shown if part.verdict == "does-not-hold" or part.left_over or part.untested]
-        if not shown:
-            silent += check.verdict == "holds"
-            continue
-        yield from _check(check, whole=len(shown) == len(check.cells))
-        for part in shown:
-            word = f"    {VERDICTS[part.verdict]:<14}"
-            yield labelled(word, TONES[part.verdict], f"  {part.cell}: {count_of(check, part)}")
-            if part.example:
-                yield Paragraph(f"                    {part.example}", "faint")
-    if waiting:
-        text = f"  {format_count(waiting, 'check')}: nothing broke, and runs were never played"
+        results = [result for result in check.cells if verbose or _needs_attention(check, result)]
+        if results:
+            yield from _format_check(check, results)
+        elif check.verdict == "holds":
+            passed_count += 1
+
+    if unfinished_count:
+        text = f"  {format_count(unfinished_count, 'check')}: nothing broke, and runs were never played"
         yield labelled("  NOT TESTED    ", "doubt", "", text)
-    if silent:
-        other = "other " if any(map(summary.broken_in, summary.cells)) else ""
-        yield labelled("  HOLDS         ", "good", "", f"  {format_count(silent, other + 'check')} in every cell")
+    if passed_count:
+        qualifier = "other " if any(map(summary.broken_in, summary.cells)) else ""
+        text = f"  {format_count(passed_count, qualifier + 'check')} in every cell"
+        yield labelled("  HOLDS         ", "good", "", text)
     yield BLANK
 
 
-def _only_waits(check: CheckTold) -> bool:
-    """True if the only gaps are runs that were never made."""
-    return any(part.left_over for part in check.cells) and not any(part.broke or part.untested for part in check.cells)
+def _only_lacks_runs(check: CheckTold) -> bool:
+    """Return whether the check's only problem is that some runs never started."""
+    lacks_runs = any(result.left_over for result in check.cells)
+    return lacks_runs and not any(result.broke or result.untested for result in check.cells)
 
 
-def _check(check: CheckTold, *, whole: bool) -> Iterator[Block]:
-    mark = " (should)" if not check.needed else ""
-    runs = f", in {check.runs} of its runs" if check.runs != "all" else ""
-    line = f"  line {check.line}" if check.line else ""
-    tone = TONES[check.verdict] if whole else ""
-    yield labelled(f"  {check.id}{mark}", tone, f"  {check.required}{runs}", line)
+def _needs_attention(check: CheckTold, result: CheckInCell) -> bool:
+    """Return whether a check did not hold in a cell, other than a built-in guarantee that had nothing to check."""
+    if result.verdict == "holds":
+        return False
+    if not check.built_in:
+        return True
+    return result.verdict == "does-not-hold" or bool(result.left_over or result.untested)
+
+
+def _format_check(check: CheckTold, results: list[CheckInCell]) -> Iterator[Block]:
+    """Yield what a check requires, and then its results in these cells."""
+    severity_note = " (should)" if not check.needed else ""
+    runs_note = f", in {check.runs} of its runs" if check.runs != "all" else ""
+    line_note = f"  line {check.line}" if check.line else ""
+    lists_every_cell = len(results) == len(check.cells)
+    tone = TONES[check.verdict] if lists_every_cell else ""
+    yield labelled(f"  {check.id}{severity_note}", tone, f"  {check.required}{runs_note}", line_note)
+
+    for result in results:
+        label = f"    {VERDICTS[result.verdict]:<14}"
+        yield labelled(label, TONES[result.verdict], f"  {result.cell}: {count_of(check, result)}")
+        if result.example:
+            yield Paragraph(f"                    {result.example}", "faint")

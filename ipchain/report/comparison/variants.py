@@ -1,6 +1,10 @@
-"""Names variants, and sets of cells by the fewest axes that tell them from the others.
+"""Names the variants and cells of a comparison in sentences, such as "under Raft with equal votes".
 
-A variant is called by its label, else by its protocol if it has that name, else by its axis and its name.
+A comparison varies one or more axes, such as the consensus model. A cell has one variant of each axis. A set of cells
+is described by the fewest axes that distinguish it from the others.
+
+A variant is called by its label. Without one, a consensus protocol is called by its name, and any other variant by its
+axis and its name.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -14,115 +18,160 @@ from ipchain.sentences.translation import translated
 
 MOST_NAMED: Final = 4
 
-_Taken = dict[str, list[str]]
+_Selection = dict[str, list[str]]
 """Variants by axis. They select every cell that combines them."""
 
 
 class Variants:
-    """The variants of one comparison in one language."""
+    """Names the variants and cells of one comparison in one language."""
 
     def __init__(self, summary: ComparisonSummary, words: Localizer) -> None:
-        self._words, self._say = words, words.say
-        self._choices = {cell.name: cell.choice for cell in summary.cells}
-        self._labels = {axis.key: axis.labels for axis in summary.axes}
+        self._words = words
+        self._say = words.say
+        self._choices_by_cell = {cell.name: cell.choice for cell in summary.cells}
+        self._labels_by_axis = {axis.key: axis.labels for axis in summary.axes}
         self._protocols = {cell.model for cell in summary.cells if cell.choice.get("consensus") == cell.model}
 
-    def name(self, axis: str, variant: str) -> str:
-        """For a table, whose heading has the axis."""
-        if label := self._labels[axis].get(variant):
+    def label_variant(self, axis: str, variant: str) -> str:
+        """Name a variant without its axis, for a table whose heading already names the axis."""
+        if label := self._labels_by_axis[axis].get(variant):
             return translated(label, self._words.language)
-        is_protocol = self._are_protocols(axis, [variant])
-        return (is_protocol and find(self._words.language, "terms", f"{variant}.term")) or variant
+        if self._are_protocols(axis, [variant]):
+            return find(self._words.language, "terms", f"{variant}.term") or variant
+        return variant
 
-    def of_axis(self, axis: str, variants: Sequence[str]) -> str:
-        """`Raft and PBFT`, `members or notaries`, `offices = 4 or 7`."""
+    def name_variants(self, axis: str, variants: Sequence[str]) -> str:
+        """Name variants of one axis for a sentence: `Raft and PBFT`, `members or notaries`, `offices = 4 or 7`."""
         if self._are_protocols(axis, variants):
-            return self.some([self.name(axis, one) for one in variants])
-        if not any(one in self._labels[axis] for one in variants):
-            return self._say("compared.variant", axis=axis, variants=self.either(variants))
+            return self.join_with_and([self.label_variant(axis, variant) for variant in variants])
+        if not any(variant in self._labels_by_axis[axis] for variant in variants):
+            return self._say("compared.variant", axis=axis, variants=self.join_with_or(variants))
         if len(variants) == 1:
-            return self.name(axis, variants[0])
-        return self.either([self.of_axis(axis, [one]) for one in variants])
+            return self.label_variant(axis, variants[0])
+        return self.join_with_or([self.name_variants(axis, [variant]) for variant in variants])
 
-    def of_cell(self, cell: str, unlike: str = "") -> str:
-        """By all its variants, but those that it shares with the cell that it is `unlike`."""
-        own, other = self._choices[cell], self._choices.get(unlike, {})
-        return self.some([self.of_axis(axis, [one]) for axis, one in own.items() if one != other.get(axis)])
+    def name_cell(self, cell: str, unlike: str = "") -> str:
+        """Name a cell by its variants, leaving out those that it shares with the cell `unlike`."""
+        other_choice = self._choices_by_cell.get(unlike, {})
+        names = [
+            self.name_variants(axis, [variant])
+            for axis, variant in self._choices_by_cell[cell].items()
+            if variant != other_choice.get(axis)
+        ]
+        return self.join_with_and(names)
 
     def where(self, cells: Collection[str], among: Collection[str] = ()) -> str:
-        """`under Raft with equal votes`: these cells, and no other of `among` (all cells)."""
-        among = among or self._choices
-        own = [name for name in self._choices if name in cells]
-        return self.either(
-            [self._under(self._telling(some, among)) for some in self._parts(own, among)], "compared.or-else"
-        )
+        """Describe exactly these cells out of `among`, by default out of all cells: `under Raft with equal votes`."""
+        among = among or self._choices_by_cell
+        ordered_cells = [name for name in self._choices_by_cell if name in cells]
+        descriptions = [
+            self._describe_selection(self._find_minimal_selection(group, among))
+            for group in self._split_into_selections(ordered_cells, among)
+        ]
+        return self.join_with_or(descriptions, "compared.or-else")
 
-    def beside(self, cells: Collection[str], told: Collection[str]) -> str:
-        """As `where`; but cells without a common name are the others, if all the rest were `told`."""
-        if {*cells, *told} == set(self._choices) and not self.have_one_name(cells):
+    def describe_further_cells(self, cells: Collection[str], described_cells: Collection[str]) -> str:
+        """Describe cells after some were described. If they are all the rest and have no common name, count them."""
+        are_all_remaining = {*cells, *described_cells} == set(self._choices_by_cell)
+        if are_all_remaining and not self.have_one_name(cells):
             return self._say("compared.other-cells", count=len(cells))
         return self.where(cells)
 
     def have_one_name(self, cells: Collection[str], among: Collection[str] = ()) -> bool:
-        """True if their variants combine to no further cell."""
-        return self._selected(self._taken(cells), among or self._choices) == len(cells)
+        """Return whether one phrase can name these cells, because their variants combine to no further cell."""
+        selection = self._collect_variants(cells)
+        return self._count_selected(selection, among or self._choices_by_cell) == len(cells)
 
-    def some(self, names: Sequence[str]) -> str:
-        """`a, b and c`; of many, the first."""
-        return format_fact(self._first(names), "and", self._words.language)
+    def join_with_and(self, names: Sequence[str]) -> str:
+        """Join names as `a, b and c`. A long list is truncated."""
+        return format_fact(self._truncate(names), "and", self._words.language)
 
-    def either(self, names: Sequence[str], key: str = "compared.or") -> str:
-        """`a, b or c`; of many, the first."""
-        *first, last = self._first(names)
-        return self._say(key, first=self._words.list(first), last=last) if first else last
+    def join_with_or(self, names: Sequence[str], key: str = "compared.or") -> str:
+        """Join names as `a, b or c`. A long list is truncated."""
+        *leading_names, last_name = self._truncate(names)
+        if not leading_names:
+            return last_name
+        return self._say(key, first=self._words.list(leading_names), last=last_name)
 
-    def _first(self, names: Sequence[str]) -> tuple[str, ...]:
+    def _truncate(self, names: Sequence[str]) -> tuple[str, ...]:
         if len(names) > MOST_NAMED + 1:
             return (*names[:MOST_NAMED], self._say("compared.more", count=len(names) - MOST_NAMED))
         return tuple(names)
 
-    def _under(self, taken: _Taken) -> str:
-        protocols = [self.of_axis(*one) for one in taken.items() if self._are_protocols(*one)]
-        others = [self.of_axis(*one) for one in taken.items() if not self._are_protocols(*one)]
-        has_lists = any(len(some) > 1 for some in taken.values())
-        rest = format_fact(tuple(others), "and", self._words.language)
-        if has_lists and others[1:]:
-            rest = self._say("compared.together", first=self._words.list(others[:-1]), last=others[-1])
-        if protocols and rest:
-            return self._say("compared.under-with", protocols=protocols[0], variants=rest)
-        if protocols:
-            return self._say("compared.under", protocols=protocols[0])
-        return self._say("compared.with", variants=rest) if rest else self._say("compared.everywhere")
+    def _describe_selection(self, selection: _Selection) -> str:
+        """Describe a selection as `under <protocols> with <other variants>`, leaving out an empty part."""
+        protocol_names: list[str] = []
+        other_names: list[str] = []
+        for axis, variants in selection.items():
+            if self._are_protocols(axis, variants):
+                protocol_names.append(self.name_variants(axis, variants))
+            else:
+                other_names.append(self.name_variants(axis, variants))
+
+        has_alternatives = any(len(variants) > 1 for variants in selection.values())
+        if has_alternatives and len(other_names) > 1:
+            conditions = self._say("compared.together", first=self._words.list(other_names[:-1]), last=other_names[-1])
+        else:
+            conditions = format_fact(tuple(other_names), "and", self._words.language)
+
+        if protocol_names and conditions:
+            return self._say("compared.under-with", protocols=protocol_names[0], variants=conditions)
+        if protocol_names:
+            return self._say("compared.under", protocols=protocol_names[0])
+        if conditions:
+            return self._say("compared.with", variants=conditions)
+        return self._say("compared.everywhere")
 
     def _are_protocols(self, axis: str, variants: Sequence[str]) -> bool:
-        return axis == "consensus" and all(one in self._protocols and one not in self._labels[axis] for one in variants)
+        """Return whether these variants are named after their consensus protocols and have no labels."""
+        if axis != "consensus":
+            return False
+        return all(variant in self._protocols and variant not in self._labels_by_axis[axis] for variant in variants)
 
-    def _parts(self, cells: Sequence[str], among: Collection[str]) -> Iterator[Sequence[str]]:
-        """Sets that have one name each. Variants of the first axis stay together if the same others go with them."""
+    def _split_into_selections(self, cells: Sequence[str], among: Collection[str]) -> Iterator[Sequence[str]]:
+        """Split cells into groups that one phrase can name each.
+
+        The split follows the first axis that varies. Its variants stay together if they occur with the same variants of
+        the other axes.
+        """
         if self.have_one_name(cells, among):
             yield cells
             return
-        axis, variants = next(one for one in self._taken(cells).items() if len(one[1]) > 1)
-        alike: dict[object, list[str]] = {}
-        for variant in variants:
-            own = [cell for cell in cells if self._choices[cell][axis] == variant]
-            rest = frozenset(tuple({**self._choices[cell], axis: ""}.values()) for cell in own)
-            alike.setdefault(rest, []).extend(own)
-        if len(alike) == 1:
-            alike = {one: [cell for cell in cells if self._choices[cell][axis] == one] for one in variants}
-        for some in alike.values():
-            yield from self._parts(some, among)
 
-    def _telling(self, cells: Sequence[str], among: Collection[str]) -> _Taken:
-        """Without the axes that exclude no further cell; the later ones go first."""
-        taken = self._taken(cells)
-        for axis in reversed(self._labels) if len(self._choices) > 1 else ():
-            fewer = {key: some for key, some in taken.items() if key != axis}
-            taken = fewer if self._selected(fewer, among) == len(cells) else taken
-        return taken
+        selection = self._collect_variants(cells)
+        axis = next(key for key, variants in selection.items() if len(variants) > 1)
+        cells_by_variant: dict[str, list[str]] = {}
+        for cell in cells:
+            cells_by_variant.setdefault(self._choices_by_cell[cell][axis], []).append(cell)
 
-    def _taken(self, cells: Collection[str]) -> _Taken:
-        return {axis: list(dict.fromkeys(self._choices[cell][axis] for cell in cells)) for axis in self._labels}
+        merged_groups: dict[object, list[str]] = {}
+        for variant_cells in cells_by_variant.values():
+            other_axes = frozenset(tuple({**self._choices_by_cell[cell], axis: ""}.values()) for cell in variant_cells)
+            merged_groups.setdefault(other_axes, []).extend(variant_cells)
 
-    def _selected(self, taken: _Taken, among: Collection[str]) -> int:
-        return sum(all(self._choices[cell][axis] in some for axis, some in taken.items()) for cell in among)
+        # If all variants merged into one group, the recursion would make no progress.
+        groups = list(cells_by_variant.values()) if len(merged_groups) == 1 else list(merged_groups.values())
+        for group in groups:
+            yield from self._split_into_selections(group, among)
+
+    def _find_minimal_selection(self, cells: Sequence[str], among: Collection[str]) -> _Selection:
+        """Select these cells with few axes: drop each axis that excludes no further cell, beginning with the last."""
+        selection = self._collect_variants(cells)
+        if len(self._choices_by_cell) <= 1:
+            return selection
+
+        for axis in reversed(self._labels_by_axis):
+            without_axis = {key: variants for key, variants in selection.items() if key != axis}
+            if self._count_selected(without_axis, among) == len(cells):
+                selection = without_axis
+        return selection
+
+    def _collect_variants(self, cells: Collection[str]) -> _Selection:
+        return {
+            axis: list(dict.fromkeys(self._choices_by_cell[cell][axis] for cell in cells))
+            for axis in self._labels_by_axis
+        }
+
+    def _count_selected(self, selection: _Selection, among: Collection[str]) -> int:
+        choices = (self._choices_by_cell[cell] for cell in among)
+        return sum(all(choice[axis] in variants for axis, variants in selection.items()) for choice in choices)

@@ -1,4 +1,7 @@
-"""Counts, figures and differences of a comparison in words, with the units that people use. Nothing is ranked."""
+"""Formats the counts, metrics and differences of a comparison as text with familiar units. Nothing is ranked.
+
+A cell is one combination of the variants that are compared.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -27,36 +30,41 @@ from ipchain.sentences.sentence import Section
 say: Final = Section("terminal")
 
 FEWEST_SEEDS: Final = 20
-"""Below, intervals are known to be too narrow; see docs/comparisons.md."""
+"""With fewer seeds, confidence intervals are known to be too narrow; see docs/comparisons.md."""
 
 UNIT: Final = re.compile(r"[^\d.,]*$")
 
-_MOST_SEEDS: Final = 8
-_LONG_TIMES: Final = ((24 * HOUR, "days"), (HOUR, "h"), (MINUTE, "min"))
+_MAX_LISTED_SEEDS: Final = 8
+_LONG_TIME_UNITS: Final = ((24 * HOUR, "days"), (HOUR, "h"), (MINUTE, "min"))
 _NO_BREAK: Final = "\N{NO-BREAK SPACE}"
 
 
 def verdict_word(verdict: VerdictWord, register: RegisterState) -> str:
-    """The verdict; in place of HOLDS, what became of a register that did not stay whole."""
-    return register.upper() if verdict == "holds" and register != "whole" else VERDICTS[verdict]
+    """Return the verdict's label. If the verdict is HOLDS but the register failed, return the register's state."""
+    if verdict == "holds" and register != "whole":
+        return register.upper()
+    return VERDICTS[verdict]
 
 
 def cells_told(summary: ComparisonSummary) -> str:
-    """How many cells hold. Where a guarantee broke in one of them, they only meet the expectations."""
-    count, total = sum(cell.verdict == "holds" for cell in summary.cells), len(summary.cells)
-    broken = ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell))
-    stalled = ", ".join(cell.name for cell in summary.cells if cell.stalled)
-    buts = [say("broke-in", cells=broken)] if broken else []
-    buts += [say("stalled-in", cells=stalled)] if stalled else []
-    overloaded = ", ".join(cell.name for cell in summary.cells if cell.overload)
-    buts += [say("overloaded-in", cells=overloaded)] if overloaded else []
-    if not buts:
-        return f"{count} of {total} cells hold"
-    return "; ".join([say("cells-meet", count=count, total=total), *buts])
+    """Say how many cells hold. If any had a violation, a stall or an overload, they only "meet the expectations"."""
+    caveats = []
+    if broken_cells := ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell)):
+        caveats.append(say("broke-in", cells=broken_cells))
+    if stalled_cells := ", ".join(cell.name for cell in summary.cells if cell.stalled):
+        caveats.append(say("stalled-in", cells=stalled_cells))
+    if overloaded_cells := ", ".join(cell.name for cell in summary.cells if cell.overload):
+        caveats.append(say("overloaded-in", cells=overloaded_cells))
+
+    passing_count = sum(cell.verdict == "holds" for cell in summary.cells)
+    total = len(summary.cells)
+    if not caveats:
+        return f"{passing_count} of {total} cells hold"
+    return "; ".join([say("cells-meet", count=passing_count, total=total), *caveats])
 
 
 def runs_told(count: int, total: int, words: Localizer) -> str:
-    """`in all 6 runs`, `in 2 of 6 runs`."""
+    """Say in how many runs something happened: `in all 6 runs`, `in 2 of 6 runs`."""
     if count < total:
         return words.say("compared.some-runs", count=count, total=total)
     if total > 2:
@@ -67,117 +75,148 @@ def runs_told(count: int, total: int, words: Localizer) -> str:
 def amount_of(
     value: float, unit: str, words: Localizer, digits: int = 3, *, like: float = 0, has_zeros: bool = False
 ) -> str:
-    """As `rounded`, with long times in minutes, hours or days: `13.9 days`, `6.5 KB`, `12,300`."""
-    each, name = next((one for one in _LONG_TIMES if max(abs(value), abs(like)) >= 2 * one[0]), (0, ""))
-    if unit != "us" or not each:
-        return rounded(words, value, unit, digits, like=like, has_zeros=has_zeros)
-    number = rounded(words, value / each, "", digits, has_zeros=has_zeros)
-    return words.units(f"{number} {name}").replace(" ", _NO_BREAK)
+    """Format an amount with at least `digits` significant digits: `13.9 days`, `6.5 KB`, `12,300`.
+
+    This is `rounded`, except that long times are given in minutes, hours or days. If `like` is the larger amount, it
+    decides the unit. `has_zeros` keeps trailing zeros.
+    """
+    if unit == "us":
+        magnitude = max(abs(value), abs(like))
+        for unit_us, unit_name in _LONG_TIME_UNITS:
+            if magnitude >= 2 * unit_us:
+                number = rounded(words, value / unit_us, "", digits, has_zeros=has_zeros)
+                return words.units(f"{number} {unit_name}").replace(" ", _NO_BREAK)
+    return rounded(words, value, unit, digits, like=like, has_zeros=has_zeros)
 
 
 def amount_range(low: float, high: float, unit: str, words: Localizer) -> str:
-    """`6.5 to 7.2 KB`; one amount if both read the same. Ends that lie far apart have a unit each."""
-    like = max(-low, high)
-    is_near = not low or like < 100 * abs(low)
-    first, last = (amount_of(end, unit, words, like=like if is_near else 0) for end in (low, high))
-    if first == last:
-        return last
-    return words.say("compared.span", low=UNIT.sub("", first) if is_near else first, high=last)
+    """Format a range such as `6.5 to 7.2 KB`, or one amount if both ends read the same. Distant ends keep units."""
+    magnitude = max(-low, high)
+    shares_unit = not low or magnitude < 100 * abs(low)
+    unit_reference = magnitude if shares_unit else 0
+    low_text = amount_of(low, unit, words, like=unit_reference)
+    high_text = amount_of(high, unit, words, like=unit_reference)
+    if low_text == high_text:
+        return high_text
+    if shares_unit:
+        low_text = UNIT.sub("", low_text)
+    return words.say("compared.span", low=low_text, high=high_text)
 
 
 def amount(value: float, unit: str, like: float = 0) -> str:
-    """For a table: `1.145 s`, `97.5 %`, `34.76 messages`."""
-    said = (
-        amount_of(value, unit, Localizer(ENGLISH), 4, like=like).replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
-    )
+    """Format an amount for a plain English table, with its unit: `1.145 s`, `97.5 %`, `34.76 messages`."""
+    text = amount_of(value, unit, Localizer(ENGLISH), 4, like=like)
+    text = text.replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
+    if text == "0" and unit == "us":
+        return "0 s"
+    if text == "0" and unit == "bytes":
+        return "0 B"
     if unit in {"us", "bytes", "share", "count"}:
-        return {"us": "0 s", "bytes": "0 B"}.get(unit, said) if said == "0" else said
-    return "1 entry" if (said, unit) == ("1", "entries") else f"{said} {unit}"
+        return text
+    if text == "1" and unit == "entries":
+        return "1 entry"
+    return f"{text} {unit}"
 
 
 def change(value: float, unit: str, like: float = 0) -> str:
-    """A difference with its sign: `+0.149 s`; shares in percentage points."""
+    """Format a difference with its sign, such as `+0.149 s`. Shares are given in percentage points."""
     if unit == "share":
         return f"{100 * value:+.2f} points"
-    return f"{'+' if value >= 0 else '-'}{amount(abs(value), unit, like)}"
+    sign = "+" if value >= 0 else "-"
+    return f"{sign}{amount(abs(value), unit, like)}"
 
 
-def interval(found: Spread, unit: str, *, signed: bool = False) -> str:
-    """`1.097 to 1.189 s`, or why there is none."""
-    if found.low is None or found.high is None:
-        return found.no_interval
-    shown, like = change if signed else amount, max(-found.low, found.high)
-    return between(shown(found.low, unit, like), shown(found.high, unit, like))
+def interval(estimate: Spread, unit: str, *, signed: bool = False) -> str:
+    """Format a confidence interval such as `1.097 to 1.189 s`, or return the reason why there is none."""
+    if estimate.low is None or estimate.high is None:
+        return estimate.no_interval
+    format_end = change if signed else amount
+    magnitude = max(-estimate.low, estimate.high)
+    return between(format_end(estimate.low, unit, magnitude), format_end(estimate.high, unit, magnitude))
 
 
 def between(low: str, high: str) -> str:
-    """Two figures with their unit once, where it is the same; one, if they are equal."""
-    unit = high[high.find(" ") :] if " " in high else ""
-    return high if low == high else f"{low.removesuffix(unit)} to {high}"
+    """Join two formatted amounts into a range, writing a common unit once. Equal amounts give a single one."""
+    if low == high:
+        return high
+    unit_suffix = high[high.find(" ") :] if " " in high else ""
+    return f"{low.removesuffix(unit_suffix)} to {high}"
 
 
 def seeds_text(seeds: Sequence[int]) -> str:
-    """`seeds 3, 9, 17`, the first few of many; a range where they follow each other."""
+    """List seeds as `seeds 3, 9, 17`, or as a range if they are consecutive. A long list is truncated."""
     if not seeds:
         return ""
     if len(seeds) == 1:
         return f"seed {seeds[0]}"
     if list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
         return f"seeds {seeds[0]} to {seeds[-1]}"
-    shown = ", ".join(map(str, seeds[:_MOST_SEEDS]))
-    more = f" and {len(seeds) - _MOST_SEEDS} more" if len(seeds) > _MOST_SEEDS else ""
-    return f"seeds {shown}{more}"
+
+    listed_seeds = ", ".join(map(str, seeds[:_MAX_LISTED_SEEDS]))
+    omitted_note = f" and {len(seeds) - _MAX_LISTED_SEEDS} more" if len(seeds) > _MAX_LISTED_SEEDS else ""
+    return f"seeds {listed_seeds}{omitted_note}"
 
 
-def count_of(check: CheckTold, part: CheckInCell) -> str:
-    """What the runs of a cell showed: `0 of 3 broke; with 95 % confidence at most 63.2 % of all runs would`."""
-    if not part.held + part.broke:
+def count_of(check: CheckTold, result: CheckInCell) -> str:
+    """Describe a check's result in one cell: `0 of 3 broke; with 95 % confidence at most 63.2 % of all runs would`."""
+    tested_count = result.held + result.broke
+    if not tested_count:
         return "never tested"
-    if check.kind == "violates":
-        broke, total = part.held, part.held + part.broke
-        return say("broke-as-expected", count=broke, total=total)
-    seeds = f" ({seeds_text(part.broke_seeds)})" if part.broke else ""
-    rest = f"; not tested in {part.untested} more" if part.untested else ""
-    left = f"; {part.left_over} never played" if part.left_over else ""
-    # If every run failed, there is no bound to give.
-    sure = "; " + say("bound", share=per_cent(Fraction(part.at_most))) if part.held and part.at_most else ""
-    return f"{part.broke} of {part.held + part.broke} broke{seeds}{sure}{rest}{left}"
+    if check.kind == "violates":  # such a check holds in the runs that violate the guarantee
+        return say("broke-as-expected", count=result.held, total=tested_count)
+
+    text = f"{result.broke} of {tested_count} broke"
+    if result.broke:
+        text += f" ({seeds_text(result.broke_seeds)})"
+    if result.held and result.at_most:  # if every run failed, there is no bound to give
+        text += "; " + say("bound", share=per_cent(Fraction(result.at_most)))
+    if result.untested:
+        text += f"; not tested in {result.untested} more"
+    if result.left_over:
+        text += f"; {result.left_over} never played"
+    return text
 
 
-def figure_row(figure: FigureTold, cell: FigureInCell) -> tuple[str, ...]:
-    """Cell, runs, mean, interval; median, least and greatest."""
-    unit = figure.unit
-    if cell.mean.value is None or cell.median is None or cell.least is None or cell.greatest is None:
-        return (cell.cell, str(cell.runs), "no sample", "", "", "")
+def figure_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
+    """Format a metric in one cell as a table row: cell, runs, mean, interval, median, and minimum to maximum."""
+    unit = metric.unit
+    if estimate.mean.value is None or estimate.median is None or estimate.least is None or estimate.greatest is None:
+        return (estimate.cell, str(estimate.runs), "no sample", "", "", "")
     return (
-        cell.cell,
-        str(cell.runs),
-        amount(cell.mean.value, unit),
-        interval(cell.mean, unit),
-        amount(cell.median, unit),
-        between(amount(cell.least, unit), amount(cell.greatest, unit)),
+        estimate.cell,
+        str(estimate.runs),
+        amount(estimate.mean.value, unit),
+        interval(estimate.mean, unit),
+        amount(estimate.median, unit),
+        between(amount(estimate.least, unit), amount(estimate.greatest, unit)),
     )
 
 
-def difference_row(figure: FigureTold, told: DifferenceTold) -> tuple[str, ...]:
-    """Cell, pairs, difference, interval, adjusted p."""
-    if told.mean.value is None:
-        return (told.cell, "0", "no pair", "", "")
+def difference_row(metric: FigureTold, difference: DifferenceTold) -> tuple[str, ...]:
+    """Format a difference from the baseline as a table row: cell, pairs, difference, interval, adjusted p-value."""
+    if difference.mean.value is None:
+        return (difference.cell, "0", "no pair", "", "")
     return (
-        told.cell,
-        str(told.pairs),
-        change(told.mean.value, figure.unit),
-        interval(told.mean, figure.unit, signed=True),
-        "" if told.adjusted_p is None else "< 0.001" if told.adjusted_p < 0.001 else f"{told.adjusted_p:.3f}",
+        difference.cell,
+        str(difference.pairs),
+        change(difference.mean.value, metric.unit),
+        interval(difference.mean, metric.unit, signed=True),
+        _format_p_value(difference.adjusted_p),
     )
+
+
+def _format_p_value(p_value: float | None) -> str:
+    if p_value is None:
+        return ""
+    return "< 0.001" if p_value < 0.001 else f"{p_value:.3f}"
 
 
 def assumptions(summary: ComparisonSummary) -> Iterator[str]:
-    """What a reader must know before relying on the figures: one sentence each."""
+    """Yield what a reader must know before relying on the metrics, one sentence at a time."""
     yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
-    if len(summary.made_from.seeds) < FEWEST_SEEDS:
-        few = len(summary.made_from.seeds)
-        yield say("few-seeds", count=few)
+    seed_count = len(summary.made_from.seeds)
+    if seed_count < FEWEST_SEEDS:
+        yield say("few-seeds", count=seed_count)
     yield say("same-seeds")
     yield say("p-values")
     yield from warm_up_told(summary)
@@ -192,13 +231,15 @@ def warm_up_told(summary: ComparisonSummary) -> Iterator[str]:
     if warm_up.stated_us is not None:
         yield f"The figures exclude the first {warm_up.stated_us / SECOND:g} s of every run, as the scenario requests."
         return
-    looked_for = warm_up.settled + warm_up.unsettled
-    if not looked_for:
+
+    examined_runs = warm_up.settled + warm_up.unsettled
+    if not examined_runs:
         yield say("warm-up-none")
         return
-    least, greatest = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
-    lengths = f"{least} s" if least == greatest else f"{least} s to {greatest} s"
+
     if warm_up.settled:
+        shortest_s, longest_s = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
+        lengths = f"{shortest_s} s" if shortest_s == longest_s else f"{shortest_s} s to {longest_s} s"
         yield say("warm-up-found", lengths=lengths)
     if warm_up.unsettled:
-        yield say("warm-up-unsettled", count=warm_up.unsettled, total=looked_for)
+        yield say("warm-up-unsettled", count=warm_up.unsettled, total=examined_runs)
