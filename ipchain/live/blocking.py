@@ -1,4 +1,4 @@
-"""Run a coroutine to its end on a loop of its own, also where a loop runs already, as in a notebook."""
+"""Runs a coroutine to completion on its own event loop, even where a loop is already running, as in a notebook."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -14,33 +14,37 @@ Outcome = TypeVar("Outcome")
 def run_blocking(
     work: Callable[[], Awaitable[Outcome]], new_loop: Callable[[], asyncio.AbstractEventLoop] | None = None
 ) -> Outcome:
-    """Ctrl-C cancels the work, as under `asyncio.run`. Inside a running loop the work gets its own thread."""
-    begun: Future[Any] = Future()
+    """Run `work` and return its result. Ctrl-C cancels it, as under `asyncio.run`.
+
+    Inside a running loop, the work gets its own thread.
+    """
+    main_task: Future[Any] = Future()
 
     async def main() -> Outcome:
-        begun.set_result(asyncio.current_task())
+        main_task.set_result(asyncio.current_task())
         return await work()
 
-    def play() -> Outcome:
+    def run_on_new_loop() -> Outcome:
         with gc_disabled(), asyncio.Runner(loop_factory=new_loop) as runner:
             return runner.run(main())
 
-    if not _has_loop():
-        return play()
-    with ThreadPoolExecutor(1, thread_name_prefix="ipchain-live") as thread:
-        played: Future[Any] = thread.submit(play)
+    if not _is_loop_running():
+        return run_on_new_loop()
+
+    with ThreadPoolExecutor(1, thread_name_prefix="ipchain-live") as executor:
+        future: Future[Any] = executor.submit(run_on_new_loop)
         try:
-            outcome: Outcome = played.result()
+            outcome: Outcome = future.result()
         except KeyboardInterrupt:
-            wait((begun, played), return_when=FIRST_COMPLETED)
-            if not played.done():
+            wait((main_task, future), return_when=FIRST_COMPLETED)
+            if not future.done():
                 with suppress(RuntimeError):  # the loop has just closed
-                    begun.result().get_loop().call_soon_threadsafe(begun.result().cancel)
-            outcome = played.result()
+                    main_task.result().get_loop().call_soon_threadsafe(main_task.result().cancel)
+            outcome = future.result()
         return outcome
 
 
-def _has_loop() -> bool:
+def _is_loop_running() -> bool:
     try:
         asyncio.get_running_loop()
     except RuntimeError:

@@ -2,7 +2,7 @@
 
 On a busy computer, messages, timers and faults come later than the scenario says, and the results then describe the
 computer rather than the offices. The allowed lateness is the longest link delay of the scenario, which the offices must
-tolerate anyway, but at least 100 ms. `ipchain.checkers.judge` decides what a later run leaves untested.
+tolerate anyway, but at least 100 ms. `ipchain.checkers.judge` decides what remains untested if a run exceeds it.
 """
 
 from collections.abc import Iterable
@@ -14,7 +14,7 @@ from ipchain.scenario_driver.network import DirectedLink
 from ipchain.trace.lateness import Lateness
 
 LEAST_ALLOWED_US: Final = 100 * MILLISECOND
-"""The bound for short links. Timeouts for a silent peer are at least ten times as long."""
+"""The allowed lateness if all links are fast. Timeouts for a silent peer are at least ten times as long."""
 
 
 @dataclass(slots=True)
@@ -28,7 +28,8 @@ class LatenessMeter:
     def note(self, due: Micros, now: Micros) -> None:
         """Note that something due at `due` happens at `now`."""
         if now - due > self.worst_us:
-            self.worst_us, self.worst_at = now - due, now
+            self.worst_us = now - due
+            self.worst_at = now
 
     @property
     def lateness(self) -> Lateness:
@@ -37,5 +38,5 @@ class LatenessMeter:
 
 
 def allowed_us(links: Iterable[DirectedLink]) -> Micros:
-    """The allowed lateness: the delay of the slowest link, or `LEAST_ALLOWED_US`."""
+    """Return the delay of the slowest open link, but at least `LEAST_ALLOWED_US`."""
     return max(LEAST_ALLOWED_US, *(link.delay_us for link in links if link.is_open), 0)

@@ -1,4 +1,4 @@
-"""What all worlds of a live run share: the schedule, the clock, the lateness and the end."""
+"""The base class of live runs: the schedule, clock and lateness meter that the worlds of all ledgers share."""
 
 import asyncio
 from collections.abc import Mapping
@@ -27,38 +27,38 @@ class RealTimeRun:
         self.schedule: Final = RunSchedule(self.meter)
         self.at: Final = self.schedule.put
         self.clock = RunClock.starting_now(speed)
-        """It is set again when all offices are ready."""
+        """Replaced by a new clock when all offices are ready."""
 
     def end(self, why: str) -> None:
-        """End the run. `why` is the word in `RunEnded`."""
-        if not self._over.done():
-            self._over.set_result(why)
+        """End the run. `why` is the reason that `RunEnded` reports."""
+        if not self._end_reason.done():
+            self._end_reason.set_result(why)
 
     def fail(self, error: BaseException) -> None:
         """End the run with an exception."""
-        if not self._over.done():
-            self._over.set_exception(error)
+        if not self._end_reason.done():
+            self._end_reason.set_exception(error)
 
-    def _plan(self, progress: ReportProgress | None) -> None:
-        """Schedule the end and the reports of progress. Call it on the event loop of the run."""
+    def _prepare(self, progress: ReportProgress | None) -> None:
+        """Schedule the end and the progress reports. Call it on the event loop of the run."""
         loop = asyncio.get_running_loop()
-        self._over: asyncio.Future[str] = loop.create_future()
-        loop.set_exception_handler(lambda _loop, context: self.fail(_error_in(context)))
+        self._end_reason: asyncio.Future[str] = loop.create_future()
+        loop.set_exception_handler(lambda _loop, context: self.fail(_extract_error(context)))
         schedule_end(self.scenario, self.schedule, self.meter, self.end)
         watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self.end)
 
-    async def _until_over(self) -> str:
-        """Run the schedule until the end, an interrupt or a failure."""
+    async def _run_until_end(self) -> str:
+        """Run the schedule until the end, an interrupt or a failure, and return why it ended."""
         self.schedule.begin(self.clock)
         try:
-            return await self._over
+            return await self._end_reason
         except asyncio.CancelledError:
             return "interrupted"
         finally:
             self.schedule.close()
 
 
-def _error_in(context: Mapping[str, object]) -> BaseException:
-    """The exception behind a call of the loop's exception handler."""
+def _extract_error(context: Mapping[str, object]) -> BaseException:
+    """Return the exception behind a call of the loop's exception handler."""
     error = context.get("exception")
     return error if isinstance(error, BaseException) else RuntimeError(str(context.get("message")))

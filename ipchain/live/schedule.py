@@ -21,7 +21,7 @@ Deliver = Callable[[Micros, OfficeId, OfficeId, Message], None]
 """Called when a message arrives, with its sender and receiver."""
 
 InFlight = tuple[Deliver, OfficeId, OfficeId, Message]
-"""A message, with the world that gets it, its sender and its receiver."""
+"""A message in flight, with the callback that delivers it, its sender and its receiver."""
 
 _LONGEST_SLEEP_S: Final = 3600.0
 
@@ -29,15 +29,16 @@ _LONGEST_SLEEP_S: Final = 3600.0
 class RunSchedule:
     """The schedule of one run. `lateness` gets the delay of each entry.
 
-    Entries can be added at any time, but none runs before `begin`.
+    Entries can be added at any time, but none runs before `begin`. `serial` counts the entries added so far.
     """
 
-    __slots__ = ("_clock", "_fires_at", "_lateness", "_timer", "_waiting", "serial")
+    __slots__ = ("_clock", "_fires_at", "_heap", "_lateness", "_timer", "serial")
 
     def __init__(self, lateness: LatenessMeter) -> None:
         self._clock: RunClock | None = None
         self._lateness = lateness
-        self._waiting: list[tuple[Micros, int, Action | InFlight]] = []
+        self._heap: list[tuple[Micros, int, Action | InFlight]] = []
+        """Entries of moment, serial number and task."""
         self._timer: asyncio.TimerHandle | None = None
         self._fires_at: Micros = 0
         self.serial = 0
@@ -45,43 +46,43 @@ class RunSchedule:
     def begin(self, clock: RunClock) -> None:
         """Start running entries by this clock."""
         self._clock = clock
-        self._wait(clock)
+        self._set_timer(clock)
 
-    def put(self, moment: Micros, what: Action | InFlight) -> None:
+    def put(self, moment: Micros, task: Action | InFlight) -> None:
         """Schedule an action or a message. A moment in the past counts as now."""
         self.serial += 1
         clock = self._clock
         if clock is None:
-            heappush(self._waiting, (moment, self.serial, what))
+            heappush(self._heap, (moment, self.serial, task))
             return
         moment = max(moment, clock.now())
-        heappush(self._waiting, (moment, self.serial, what))
+        heappush(self._heap, (moment, self.serial, task))
         if self._timer is None or moment < self._fires_at:
-            self._wait(clock)
+            self._set_timer(clock)
 
     def remove(self, is_lost: Callable[[InFlight], bool]) -> list[InFlight]:
         """Remove the lost messages and return them in order of arrival."""
-        lost = sorted(entry for entry in self._waiting if isinstance(entry[2], tuple) and is_lost(entry[2]))
-        if lost:
-            gone = {entry[1] for entry in lost}
-            self._waiting = [entry for entry in self._waiting if entry[1] not in gone]
-            heapify(self._waiting)
-        return [entry[2] for entry in lost if isinstance(entry[2], tuple)]
+        lost_entries = sorted(entry for entry in self._heap if isinstance(entry[2], tuple) and is_lost(entry[2]))
+        if lost_entries:
+            lost_serials = {entry[1] for entry in lost_entries}
+            self._heap = [entry for entry in self._heap if entry[1] not in lost_serials]
+            heapify(self._heap)
+        return [entry[2] for entry in lost_entries if isinstance(entry[2], tuple)]
 
     def close(self) -> None:
         """Cancel all entries. Later ones never run."""
         self._clock = None
-        self._waiting.clear()
+        self._heap.clear()
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
 
-    def _wait(self, clock: RunClock) -> None:
+    def _set_timer(self, clock: RunClock) -> None:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
-        if self._waiting:
-            self._fires_at = self._waiting[0][0]
+        if self._heap:
+            self._fires_at = self._heap[0][0]
             wait_s = clock.real_s(self._fires_at - clock.now())
             self._timer = asyncio.get_running_loop().call_later(min(wait_s, _LONGEST_SLEEP_S), self._fire, clock)
 
@@ -89,17 +90,17 @@ class RunSchedule:
         """Run the entries of the earliest due moment, then yield to the event loop."""
         self._timer = None
         now = clock.now()
-        if self._waiting and self._waiting[0][0] <= now:
-            moment = self._waiting[0][0]
+        if self._heap and self._heap[0][0] <= now:
+            moment = self._heap[0][0]
             self._lateness.note(moment, now)
-            while self._waiting and self._waiting[0][0] == moment:
-                what = heappop(self._waiting)[2]
-                if isinstance(what, tuple):
-                    deliver, sender, receiver, message = what
+            while self._heap and self._heap[0][0] == moment:
+                task = heappop(self._heap)[2]
+                if isinstance(task, tuple):
+                    deliver, sender, receiver, message = task
                     deliver(clock.now(), sender, receiver, message)
                 else:
-                    what(clock.now())
-        self._wait(clock)
+                    task(clock.now())
+        self._set_timer(clock)
 
 
 def schedule_end(

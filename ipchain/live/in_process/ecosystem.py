@@ -19,7 +19,7 @@ from ipchain.trace.lateness import Lateness
 
 
 class InProcessEcosystem(Ecosystem[InProcessWorld]):
-    """The arguments are those of `InProcessWorld`."""
+    """A live run of several linked ledgers in one process. The arguments are those of `InProcessWorld`."""
 
     def __init__(
         self,
@@ -33,7 +33,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
     ) -> None:
         self._run = InProcessRun(scenario, speed, new_loop)
 
-        def world(setup: LedgerSetup) -> InProcessWorld:
+        def build_world(setup: LedgerSetup) -> InProcessWorld:
             return InProcessWorld(
                 setup.scenario,
                 watchers=partial(watchers, self.parts[setup.scenario.ledger]),
@@ -44,7 +44,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
                 links=setup.links,
             )
 
-        super().__init__(scenario, signatures, world)
+        super().__init__(scenario, signatures, build_world)
 
     @property
     def lateness(self) -> Lateness:
@@ -52,13 +52,13 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
         return self._run.meter.lateness
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. An interrupt ends the run early, and the traces say so."""
-        self._end(*self._run.play(self.worlds.values(), self._begin, progress))
+        """Run the whole scenario. An interrupt ends the run early, and the traces say so."""
+        self._end(*self._run.execute(self.worlds.values(), self._begin, progress))
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self._run.at(moment, action)
 
     def record(self, now: Micros, event: Event) -> None:
-        """Add an event to the ecosystem's own trace, not before the last one."""
+        """Add an event to the ecosystem's own trace, dated no earlier than the previous event."""
         self.trace.record(max(now, self.trace.compact[-1][0]), event)

@@ -15,7 +15,7 @@ from typing import Final
 
 from ipchain.errors import invariant
 
-_NS: Final = 1_000_000_000
+_NS_PER_SECOND: Final = 1_000_000_000
 
 
 class _TimedSelector(selectors.SelectSelector):
@@ -26,43 +26,44 @@ class _TimedSelector(selectors.SelectSelector):
         self._skipping = skipping
         self._free_work = free_work
         self._woke_at_ns = 0
-        self._worked_before_ns = self._worked_ns()
+        self._cpu_time_at_wake_ns = self._read_cpu_time_ns()
 
     def now_ns(self) -> int:
-        return self._woke_at_ns + self._worked_ns() - self._worked_before_ns
+        return self._woke_at_ns + self._read_cpu_time_ns() - self._cpu_time_at_wake_ns
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
         slept_at_ns = self.now_ns()
         if self._skipping:
             invariant(timeout is not None, "own-time.nothing-to-wait-for")
             ready = super().select(0)
-            slept_ns = 0 if ready or timeout is None else ceil(timeout * _NS)
+            slept_ns = 0 if ready or timeout is None else ceil(timeout * _NS_PER_SECOND)
         else:
-            from_ns = time.monotonic_ns()
+            started_ns = time.monotonic_ns()
             ready = super().select(timeout)
-            slept_ns = time.monotonic_ns() - from_ns
+            slept_ns = time.monotonic_ns() - started_ns
             if timeout is not None:
                 # Do not count a late wake-up: another program had the processor.
-                slept_ns = min(slept_ns, ceil(max(0.0, timeout) * _NS))
+                slept_ns = min(slept_ns, ceil(max(0.0, timeout) * _NS_PER_SECOND))
+
         self._woke_at_ns = slept_at_ns + slept_ns
-        self._worked_before_ns = self._worked_ns()
+        self._cpu_time_at_wake_ns = self._read_cpu_time_ns()
         return ready
 
-    def _worked_ns(self) -> int:
+    def _read_cpu_time_ns(self) -> int:
         return 0 if self._free_work else time.thread_time_ns()
 
 
 class RunTimeLoop(asyncio.SelectorEventLoop):
-    """Create the loop in the thread that runs it."""
+    """An event loop with the clock described above. Create it in the thread that runs it."""
 
     def __init__(self, *, skipping: bool = False, free_work: bool = False) -> None:
-        self._timed = _TimedSelector(skipping=skipping, free_work=free_work)
-        super().__init__(self._timed)
+        self._timed_selector = _TimedSelector(skipping=skipping, free_work=free_work)
+        super().__init__(self._timed_selector)
 
     def now_ns(self) -> int:
-        """The loop's monotonic time in nanoseconds."""
-        return self._timed.now_ns()
+        """Return the loop's monotonic time in nanoseconds."""
+        return self._timed_selector.now_ns()
 
     def time(self) -> float:
-        """The loop's time in seconds."""
-        return self._timed.now_ns() / _NS
+        """Return the loop's time in seconds."""
+        return self._timed_selector.now_ns() / _NS_PER_SECOND

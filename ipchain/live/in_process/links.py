@@ -39,11 +39,12 @@ class Links:
         self._clock = clock
         self._trace = trace
         self._deliver = deliver
-        self._peers = {office: tuple(other for other in offices if other != office) for office in offices}
+        self._peers = {office: tuple(peer for peer in offices if peer != office) for office in offices}
 
     def broadcast(self, sender: OfficeId, message: Message) -> None:
-        """To every other office."""
-        now, size = self._clock.now(), size_bytes(message)
+        """Send the message to every other office."""
+        now = self._clock.now()
+        size = size_bytes(message)
         arrivals = self.network.broadcast(now, sender, size)
         if arrivals is not None:
             self._transmit(now, sender, self._peers[sender], arrivals, message, size)
@@ -51,8 +52,9 @@ class Links:
             self._transmit(now, sender, *self.network.copies(now, sender, self._peers[sender], size), message, size)
 
     def send(self, sender: OfficeId, to: OfficeId, message: Message) -> None:
-        """To one other office."""
-        now, size = self._clock.now(), size_bytes(message)
+        """Send the message to one other office."""
+        now = self._clock.now()
+        size = size_bytes(message)
         self._transmit(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
 
     def drop_on_closed_links(self, now: Micros) -> None:
@@ -81,7 +83,7 @@ class Links:
 
 
 class MemoryPort:
-    """The `ipchain.node.host.Port` of one office until its next restart."""
+    """The `ipchain.node.host.Port` of one office until its next restart. `heard` is its receive queue."""
 
     __slots__ = ("_links", "_office", "heard")
 
@@ -91,13 +93,13 @@ class MemoryPort:
         self.heard: deque[tuple[OfficeId, Message]] = deque()
 
     def send(self, to: OfficeId, message: Message) -> None:
-        """To one other member."""
+        """Send the message to one other member."""
         self._links.send(self._office, to, message)
 
     def broadcast(self, message: Message) -> None:
-        """To every other member."""
+        """Send the message to every other member."""
         self._links.broadcast(self._office, message)
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest received message, if any."""
+        """Remove and return the oldest received message with its sender; None if the queue is empty."""
         return self.heard.popleft() if self.heard else None

@@ -25,7 +25,10 @@ Request = Callable[[Micros], tuple[Submitted, Callable[[Micros], None]]]
 
 
 class LiveOffice:
-    """The disk and the current host of one office. `start_number` counts its starts."""
+    """The disk and the current host of one office. `start_number` counts its starts.
+
+    `record` adds an event to the trace. `on_timer` gets the due time and the actual time of each timer that fires.
+    """
 
     def __init__(
         self,
@@ -34,23 +37,23 @@ class LiveOffice:
         writer: MemoryWriter,
         clock: RunClock,
         *,
-        leave: Callable[[Micros, Event], None],
-        failed: Callable[[BaseException], None],
-        rang: Callable[[Micros, Micros], None],
+        record: Callable[[Micros, Event], None],
+        on_failure: Callable[[BaseException], None],
+        on_timer: Callable[[Micros, Micros], None],
     ) -> None:
         self.office_id: Final = office_id
         self.writer: Final = writer
         self.start_number = 0
         self.is_paused = False
-        self._errors: Sequence[ClockError] = ()
+        self._clock_errors: Sequence[ClockError] = ()
         self._links = links
         self._clock = clock
-        self._record = leave
-        self._failed = failed
-        self._rang = rang
+        self._record = record
+        self._on_failure = on_failure
+        self._on_timer = on_timer
         self._port = MemoryPort(office_id, links)
         self._host: AsyncOfficeHost | None = None
-        self._filed: deque[Request] = deque()
+        self._deferred_requests: deque[Request] = deque()
         """Requests submitted during a pause."""
 
     @property
@@ -66,17 +69,19 @@ class LiveOffice:
     @property
     def waiting(self) -> int:
         """The number of waiting inputs."""
-        return len(self._port.heard) + len(self._filed) + (0 if self._host is None else self._host.waiting)
+        return len(self._port.heard) + len(self._deferred_requests) + (0 if self._host is None else self._host.waiting)
 
     def open(self, office_config: OfficeConfig, recorder: Recorder | None = None) -> Office:
         """Build the office and its host. `recorder` records their inputs for a replay."""
         if recorder is not None:
-            ring, consensus_ring = (
-                one and one.watched(recorder.signer) for one in (office_config.ring, office_config.consensus_ring)
-            )
-            signer, verifier = recorder.signer(office_config.signer), recorder.verifier(office_config.verifier)
+            ring = office_config.ring
+            consensus_ring = office_config.consensus_ring
             office_config = replace(
-                office_config, signer=signer, verifier=verifier, ring=ring, consensus_ring=consensus_ring
+                office_config,
+                ring=ring and ring.watched(recorder.signer),
+                consensus_ring=consensus_ring and consensus_ring.watched(recorder.signer),
+                signer=recorder.signer(office_config.signer),
+                verifier=recorder.verifier(office_config.verifier),
             )
         office = Office(office_config)
         self._port = MemoryPort(self.office_id, self._links)
@@ -86,12 +91,12 @@ class LiveOffice:
             self.writer,
             self._clock,
             leave=self._record,
-            failed=self._failed,
+            failed=self._on_failure,
             recorder=recorder,
-            rang=self._rang,
+            rang=self._on_timer,
         )
-        if self._errors:
-            self._host.wrong_clock = OfficeClock(self._clock.now(), self._errors)
+        if self._clock_errors:
+            self._host.wrong_clock = OfficeClock(self._clock.now(), self._clock_errors)
         if self.is_paused:
             self._host.pause()
         return office
@@ -105,16 +110,16 @@ class LiveOffice:
         """Stop the office and return the number of unsynced records that it loses."""
         if self._host is None:
             return 0
-        lost = self._host.unsynced
+        lost_records = self._host.unsynced
         self._host.stop()
         self._host = None
         self.writer.crash()
-        self._filed.clear()
-        return lost
+        self._deferred_requests.clear()
+        return lost_records
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors. They survive a restart."""
-        self._errors = errors
+        self._clock_errors = errors
         if self._host is not None:
             self._host.set_clock(now, errors)
 
@@ -131,11 +136,11 @@ class LiveOffice:
         if self._host is not None:
             self._host.resume()
         self.writer.resume()
-        while self._filed:
-            self.submit(now, self._filed.popleft())
+        while self._deferred_requests:
+            self.submit(now, self._deferred_requests.popleft())
 
     def receive(self, sender: OfficeId, message: Message) -> bool:
-        """Queue a message. False if the office is down or its queue is full."""
+        """Queue a message. Return False if the office is down or its queue is full."""
         if self._host is None or len(self._port.heard) >= MOST_WAITING:
             return False
         self._port.heard.append((sender, message))
@@ -145,6 +150,6 @@ class LiveOffice:
     def submit(self, now: Micros, request: Request) -> None:
         """Submit a request. A paused office takes and dates it when it resumes."""
         if self.is_paused:
-            self._filed.append(request)
+            self._deferred_requests.append(request)
         elif self._host is not None:
             self._host.submit(*request(now))

@@ -1,4 +1,4 @@
-"""Plays the worlds of one run on one event loop, which is also their clock."""
+"""Runs the worlds (one per ledger) of a live run on one event loop, which is also their clock."""
 
 import asyncio
 from collections.abc import Callable, Collection
@@ -25,34 +25,36 @@ class Hosted(Protocol):
 
 
 class InProcessRun(RealTimeRun):
-    """`new_loop` makes the event loop."""
+    """A live run with all offices in this process. `new_loop` creates the event loop."""
 
     def __init__(self, scenario: Scenario, speed: Fraction, new_loop: Callable[[], RunTimeLoop]) -> None:
         super().__init__(scenario, speed)
         self._new_loop = new_loop
 
-    def play(
+    def execute(
         self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
-        """Play the run, and return when and why it ended. `begin` schedules the steps and faults.
+        """Execute the run, and return when and why it ended. `begin` schedules the steps and faults.
 
         The call blocks. If an event loop is already running, as in a notebook, the run gets its own thread.
         """
-        return run_blocking(lambda: self._play(worlds, begin, progress), self._new_loop)
+        return run_blocking(lambda: self._execute(worlds, begin, progress), self._new_loop)
 
-    async def _play(
+    async def _execute(
         self, worlds: Collection[Hosted], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
         loop = asyncio.get_running_loop()
         assert isinstance(loop, RunTimeLoop)
-        self._plan(progress)
+        self._prepare(progress)
         begin()
+
         # Start the clock as late as possible: all further work counts as time of the run.
         self.clock = RunClock.starting_now(self.speed, loop.now_ns)
         for world in worlds:
             world.start(self.clock)
-        why = await self._until_over()
+        end_reason = await self._run_until_end()
+
         now = self.clock.now()
         for world in worlds:
-            world.end(now, why)
-        return now, why
+            world.end(now, end_reason)
+        return now, end_reason

@@ -63,10 +63,11 @@ from ipchain.trace.lateness import Lateness
 class InProcessWorld:
     """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
 
-    `speed` is seconds of the run per real second. `new_loop` makes the event loop, which is also the clock. If
+    `speed` is seconds of the run per real second. `new_loop` creates the event loop, which is also the clock. If
     `recordings` names a folder, the inputs of each office are recorded there for a replay.
 
-    Several ledgers have a `shared` run, which plays them, and one `calendar`. One with `links` is given its `keys`.
+    The worlds of several ledgers have one `shared` run and one `calendar`. A ledger with `links` to other ledgers is
+    given its `keys`.
     """
 
     fault_injector = None
@@ -91,9 +92,9 @@ class InProcessWorld:
         topology = topology_of(scenario)
         self._offices = topology.offices
         signers, self.verifier = keys or signers_and_verifier(scenario, signatures)
-        shown = watchers(self.verifier) if callable(watchers) else watchers
+        trace_watchers = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
-        self.trace = Trace(shown, listeners=self.driver.listeners, keep_messages=keep_messages)
+        self.trace = Trace(trace_watchers, listeners=self.driver.listeners, keep_messages=keep_messages)
         self._network = topology.make_network(scenario.seed)
         self.ciphers = ciphers_of_a_run(scenario.name, self._offices)
         configs = office_configs(scenario, signers, self.verifier, None)
@@ -101,17 +102,17 @@ class InProcessWorld:
         self._run = shared or InProcessRun(scenario, speed, new_loop)
         self._recordings = recordings
         self._recorders: dict[OfficeId, Recorder] = {}
-        self._last: Micros = 0
-        self._copies: dict[OfficeId, Office] = {}
+        self._last_event_at: Micros = 0
+        self._offices_at_end: dict[OfficeId, Office] = {}
 
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. An interrupt ends the run early, and the trace says so.
+        """Run the whole scenario. An interrupt ends the run early, and the trace says so.
 
         The call blocks. If an event loop is already running, as in a notebook, the run gets its own thread.
         """
-        self._run.play((self,), self.begin, progress)
+        self._run.execute((self,), self.begin, progress)
 
     def begin(self) -> None:
         """Schedule the steps and faults."""
@@ -132,9 +133,9 @@ class InProcessWorld:
                 self.links,
                 MemoryWriter(clock, self.scenario.network.disk_us),
                 clock,
-                leave=self.record,
-                failed=self._run.fail,
-                rang=self._run.meter.note,
+                record=self.record,
+                on_failure=self._run.fail,
+                on_timer=self._run.meter.note,
             )
             for office in self._offices
         }
@@ -144,12 +145,13 @@ class InProcessWorld:
     def end(self, now: Micros, why: str) -> None:
         """Record the final state of every office, and stop them."""
         self.driver.close(now)
-        self._copies = {code: host.office for code, host in self.hosts.items() if host.office is not None}
+        self._offices_at_end = {code: host.office for code, host in self.hosts.items() if host.office is not None}
         offices = [
             OfficeAtEnd(host.office_id, host.office, host.writer.durable, self.ciphers[host.office_id])
             for host in self.hosts.values()
         ]
         self.driver.record_end_state(now, offices)
+
         for host in self.hosts.values():
             count_store(self.trace.stored, host.office_id, host.writer.durable, now)
             host.crash()
@@ -158,15 +160,15 @@ class InProcessWorld:
         self.record(now, RunEnded(why))
 
     def copies(self) -> Mapping[OfficeId, Office]:
-        """The offices that were up at the end."""
-        return self._copies
+        """Return the offices that were up at the end, each with its copy of the ledger."""
+        return self._offices_at_end
 
     def listen(self, listeners: Listeners) -> None:
         """Add listeners to the trace."""
         self.trace.listen(listeners)
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """The blocks on each office's disk, with their proofs."""
+        """Return the blocks on each office's disk, with their proofs."""
         return {office: blocks_of(host.writer.durable) for office, host in self.hosts.items()}
 
     @property
@@ -175,8 +177,11 @@ class InProcessWorld:
         return self._run.meter.lateness
 
     def record(self, now: Micros, event: Event) -> None:
-        """Add an event to the trace, not before the last one: an office may have recorded since `now` was read."""
-        self._last = now = max(now, self._last)
+        """Add an event to the trace.
+
+        It is dated no earlier than the previous event, which an office may have recorded since `now` was read.
+        """
+        self._last_event_at = now = max(now, self._last_event_at)
         self.trace.record(now, event)
 
     # ---- DriverHost ------------------------------------------------------------------------------
@@ -186,25 +191,25 @@ class InProcessWorld:
         self._run.at(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
-        """False between a crash and the restart."""
+        """Return False between a crash and the restart."""
         return self.hosts[office].office is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
-        """The link between two offices as it is now."""
+        """Return the current state of the link between two offices."""
         return self._network.link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
-        """True between a pause and its end."""
+        """Return whether the office is paused."""
         return self.hosts[office].is_paused
 
     def is_free(self, office: OfficeId) -> bool:
-        """True when it could answer at once."""
+        """Return whether the office could answer at once."""
         return self.hosts[office].is_free
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True if the office accepted a request with this reference and still has it."""
-        there = self.hosts[office].office
-        return there is not None and there.knows(reference)
+        """Return whether the office accepted a request with this reference and still has it."""
+        replica = self.hosts[office].office
+        return replica is not None and replica.knows(reference)
 
     def submit(
         self,
@@ -216,18 +221,22 @@ class InProcessWorld:
         on_accepted: OnAccepted,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable."""
-        cipher, is_new = self.ciphers[office], not self.knows(office, reference)
-        filed = (
+        cipher = self.ciphers[office]
+        is_new = not self.knows(office, reference)
+        payload = (
             sealed(request, reference, cipher, is_new=is_new) if isinstance(request, ConfidentialRequest) else request
         )
 
-        def told(then: Micros) -> None:
-            on_accepted(then, self.knows(office, reference))
+        def acknowledge(durable_at: Micros) -> None:
+            on_accepted(durable_at, self.knows(office, reference))
 
-        self.hosts[office].submit(now, lambda when: (Submitted(legal_date(when).toordinal(), reference, filed), told))
+        def build_submission(taken_at: Micros) -> tuple[Submitted, Callable[[Micros], None]]:
+            return Submitted(legal_date(taken_at).toordinal(), reference, payload), acknowledge
+
+        self.hosts[office].submit(now, build_submission)
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """The office's key ring for this role."""
+        """Return the office's key ring for this role."""
         return self._configs[office].changing_ring(role)
 
     def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
@@ -235,27 +244,27 @@ class InProcessWorld:
         self.hosts[office].receive(office, Relay((entry,)))
 
     def upgrade(self, now: Micros, office: OfficeId, version: int, done: Action) -> None:
-        """Let the office read the schemas up to this one. If it has stopped for a schema, it is ended first."""
+        """Let the office read schemas up to this version. An office that has halted at a schema is stopped first."""
         self._configs[office] = replace(self._configs[office], schema=version)
-        there = self.hosts[office].office
-        if there is not None and not there.upgrade(version):
+        replica = self.hosts[office].office
+        if replica is not None and not replica.upgrade(version):
             self.crash(now, office)
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
         """Answer a query at once from the office's own copy."""
-        there = self.hosts[office].office
-        answered(now, None if there is None else answer(there, self.ciphers[office], question))
+        replica = self.hosts[office].office
+        answered(now, None if replica is None else answer(replica, self.ciphers[office], question))
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """The status of the office's consensus core; None while it is down."""
-        there = self.hosts[office].office
-        return None if there is None else there.status
+        """Return the status of the office's consensus core; None while it is down."""
+        replica = self.hosts[office].office
+        return None if replica is None else replica.status
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
-        """Allow writes again."""
+        """Allow writes again after `fill_disk`."""
         self.hosts[office].writer.when_full = None
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
@@ -283,17 +292,19 @@ class InProcessWorld:
         office_config = config_at_start(
             self._configs[office], self.scenario.seed, host.start_number, host.writer.durable
         )
-        opened = host.open(office_config, self._recorder(office, host.start_number, office_config.records))
-        self.record(now, OfficeStarted(office, opened.height, opened.head.hex(), host.start_number > 1))
+        replica = host.open(office_config, self._open_recorder(office, host.start_number, office_config.records))
+        self.record(now, OfficeStarted(office, replica.height, replica.head.hex(), host.start_number > 1))
         host.start()
 
-    def _recorder(self, office: OfficeId, start_number: int, records: Sequence[Record]) -> Recorder | None:
+    def _open_recorder(self, office: OfficeId, start_number: int, records: Sequence[Record]) -> Recorder | None:
         if self._recordings is None:
             return None
         if office in self._recorders:
             self._recorders[office].close()
-        kept = tuple(stored(record).body for record in records)
-        recorder = self._recorders[office] = recorder_in(self._recordings, self.scenario, office, start_number, kept)
+        record_bodies = tuple(stored(record).body for record in records)
+        recorder = self._recorders[office] = recorder_in(
+            self._recordings, self.scenario, office, start_number, record_bodies
+        )
         return recorder
 
     def crash(self, now: Micros, office: OfficeId) -> None:
