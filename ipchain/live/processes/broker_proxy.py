@@ -30,7 +30,7 @@ from ipchain.node.wire.frame import frames_of
 LOOPBACK: Final = "127.0.0.1"
 
 MOST_UNREAD_BYTES: Final = 64 * 1024 * 1024
-"""The write buffer for a paused office. Further packets are lost."""
+"""The size of the write buffer for a paused office. Further packets are lost."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ class BrokerEndpoint:
 
 
 def endpoint_of(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
-    """The endpoint for the proxy of this office."""
+    """Build the endpoint for the proxy of this office."""
     credentials = broker.tls_for(office)
     if credentials is None:
         return BrokerEndpoint(broker.host, broker.port)
@@ -66,13 +66,14 @@ class BrokerProxy:
         self._server: asyncio.Server | None = None
         self._port = ReservedPort(LOOPBACK)
         self._connections: set[_Connection] = set()
-        self._present: _Connection | None = None
+        self._active_connection: _Connection | None = None
         """The newest connection whose broker has answered."""
 
     async def open(self) -> int:
-        """Listen, on the same port every time, and return it."""
-        port, loop = self._port.number, asyncio.get_running_loop()
-        self._server = await loop.create_server(self._taken, LOOPBACK, port, ssl=self._endpoint.as_broker)
+        """Start listening, on the same port every time, and return the port."""
+        port = self._port.number
+        loop = asyncio.get_running_loop()
+        self._server = await loop.create_server(self._accept, LOOPBACK, port, ssl=self._endpoint.as_broker)
         return port
 
     def shut(self) -> None:
@@ -92,16 +93,16 @@ class BrokerProxy:
     @property
     def is_connected(self) -> bool:
         """False while the office is down, or not connected."""
-        return self.is_running and self._present is not None
+        return self.is_running and self._active_connection is not None
 
     def receive(self, topic: str, frame: bytes) -> None:
-        """A frame has arrived."""
-        if self._present is not None:
-            self._present.to_office(publish(topic, frame))
+        """Pass a frame to the office, if it is connected."""
+        if self._active_connection is not None:
+            self._active_connection.to_office(publish(topic, frame))
 
     # ---- one connection --------------------------------------------------------------------------
 
-    def _taken(self) -> asyncio.Protocol:
+    def _accept(self) -> asyncio.Protocol:
         connection = _Connection(self)
         self._connections.add(connection)
         return connection.office
@@ -109,20 +110,20 @@ class BrokerProxy:
     async def reach_broker(self, connection: "_Connection") -> None:
         """Connect to the broker on behalf of this connection."""
         endpoint = self._endpoint
-        name = endpoint.host if endpoint.as_office else None
+        server_name = endpoint.host if endpoint.as_office else None
         await asyncio.get_running_loop().create_connection(
-            lambda: connection.broker, endpoint.host, endpoint.port, ssl=endpoint.as_office, server_hostname=name
+            lambda: connection.broker, endpoint.host, endpoint.port, ssl=endpoint.as_office, server_hostname=server_name
         )
 
-    def began(self, connection: "_Connection") -> None:
+    def on_connected(self, connection: "_Connection") -> None:
         """Note that both sides are connected."""
-        self._present = connection
+        self._active_connection = connection
 
-    def ended(self, connection: "_Connection") -> None:
+    def on_closed(self, connection: "_Connection") -> None:
         """Forget a closed connection."""
         self._connections.discard(connection)
-        if self._present is connection:
-            self._present = None
+        if self._active_connection is connection:
+            self._active_connection = None
 
     def from_office(self, packet: Packet) -> bytes:
         """Inspect a packet from the office and return the bytes for the broker."""
@@ -130,11 +131,11 @@ class BrokerProxy:
             # The broker must not disconnect a paused office.
             return without_keep_alive(packet)
         if packet.type == PUBLISH:
-            said = parse_publish(packet)
-            to = _recipient(said.topic)
-            if to != self.office:
-                for frame in frames_of(said.payload):
-                    self._emulator.published(self.office, to, frame)
+            message = parse_publish(packet)
+            recipient = _parse_recipient(message.topic)
+            if recipient != self.office:
+                for frame in frames_of(message.payload):
+                    self._emulator.published(self.office, recipient, frame)
         return packet.head + packet.body
 
     def from_broker(self, packet: Packet, connection: "_Connection") -> None:
@@ -142,26 +143,27 @@ class BrokerProxy:
         if packet.type != PUBLISH:
             connection.to_office(packet.head + packet.body)
             return
-        told = parse_publish(packet)
-        if told.number:
-            connection.to_broker(acknowledgement(told.number))
-        if _sender(told.topic) == self.office:
-            connection.to_office(publish(told.topic, told.payload))
+
+        message = parse_publish(packet)
+        if message.number:
+            connection.to_broker(acknowledgement(message.number))
+        if _parse_sender(message.topic) == self.office:
+            connection.to_office(publish(message.topic, message.payload))
             return
-        for frame in frames_of(told.payload):
-            self._emulator.forwarded(self.office, told.topic, frame)
+        for frame in frames_of(message.payload):
+            self._emulator.forwarded(self.office, message.topic, frame)
 
 
-def _sender(topic: str) -> str:
-    """Topics are `<network>/from/<sender>/all` and `<network>/to/<recipient>/<sender>`."""
-    _, way, first, second = topic.split("/")
-    return first if way == "from" else second
+def _parse_sender(topic: str) -> str:
+    """Return the sender of a topic: `<network>/from/<sender>/all` or `<network>/to/<recipient>/<sender>`."""
+    _, direction, first, second = topic.split("/")
+    return first if direction == "from" else second
 
 
-def _recipient(topic: str) -> OfficeId | None:
-    """None for a broadcast."""
-    _, way, first, _ = topic.split("/")
-    return None if way == "from" else OfficeId(first)
+def _parse_recipient(topic: str) -> OfficeId | None:
+    """Return the recipient of a topic; None for a broadcast."""
+    _, direction, recipient, _ = topic.split("/")
+    return None if direction == "from" else OfficeId(recipient)
 
 
 class _Connection:
@@ -169,9 +171,9 @@ class _Connection:
 
     def __init__(self, proxy: BrokerProxy) -> None:
         self._proxy = proxy
-        self.office = _Side(self._from_office, self._office_connected, self.end)
-        self.broker = _Side(self._from_broker, self._broker_connected, self.end)
-        self._reaching: asyncio.Task[None] | None = None
+        self.office = _Socket(self._from_office, self._office_connected, self.end)
+        self.broker = _Socket(self._from_broker, self._broker_connected, self.end)
+        self._connect_task: asyncio.Task[None] | None = None
 
     def to_office(self, data: bytes) -> None:
         self.office.write(data)
@@ -182,15 +184,15 @@ class _Connection:
     def end(self) -> None:
         self.office.end()
         self.broker.end()
-        self._proxy.ended(self)
+        self._proxy.on_closed(self)
 
     def _office_connected(self) -> None:
         if self.office.name not in {None, self._proxy.office}:
             self.end()  # another office would get this office's identity at the broker
             return
-        self._reaching = asyncio.get_running_loop().create_task(self._reach())
+        self._connect_task = asyncio.get_running_loop().create_task(self._connect_to_broker())
 
-    async def _reach(self) -> None:
+    async def _connect_to_broker(self) -> None:
         try:
             await self._proxy.reach_broker(self)
         except OSError:
@@ -200,7 +202,7 @@ class _Connection:
         if self.office.is_over:
             self.broker.end()
         else:
-            self._proxy.began(self)
+            self._proxy.on_connected(self)
 
     def _from_office(self, packet: Packet) -> None:
         self.to_broker(self._proxy.from_office(packet))
@@ -209,17 +211,17 @@ class _Connection:
         self._proxy.from_broker(packet, self)
 
 
-class _Side(asyncio.Protocol):
+class _Socket(asyncio.Protocol):
     """One of the two sockets. It buffers writes until it is connected."""
 
     def __init__(
-        self, on_packet: Callable[[Packet], None], began: Callable[[], None], ended: Callable[[], None]
+        self, on_packet: Callable[[Packet], None], on_connected: Callable[[], None], on_closed: Callable[[], None]
     ) -> None:
         self._on_packet = on_packet
-        self._began = began
-        self._ended = ended
+        self._on_connected = on_connected
+        self._on_closed = on_closed
         self._packets = Packets()
-        self._early = bytearray()
+        self._early_writes = bytearray()
         self._transport: asyncio.Transport | None = None
         self.is_over = False
 
@@ -229,35 +231,35 @@ class _Side(asyncio.Protocol):
         if self.is_over:
             transport.abort()
             return
-        self._began()
-        if self._early:
-            transport.write(self._early)
-            self._early.clear()
+        self._on_connected()
+        if self._early_writes:
+            transport.write(self._early_writes)
+            self._early_writes.clear()
 
     @property
     def name(self) -> str | None:
         """The common name in the peer's certificate; None without a certificate."""
-        shown = None if self._transport is None else self._transport.get_extra_info("peercert")
-        if not shown:
+        certificate = None if self._transport is None else self._transport.get_extra_info("peercert")
+        if not certificate:
             return None
-        return next((value for part in shown["subject"] for key, value in part if key == "commonName"), "")
+        return next((value for part in certificate["subject"] for key, value in part if key == "commonName"), "")
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._transport = None
         self.is_over = True
-        self._ended()
+        self._on_closed()
 
     def data_received(self, data: bytes) -> None:
         try:
             for packet in self._packets.feed(data):
                 self._on_packet(packet)
         except NoPacket:
-            self._ended()
+            self._on_closed()
 
     def write(self, data: bytes) -> None:
         if self._transport is None:
             if not self.is_over:
-                self._early += data
+                self._early_writes += data
         elif self._transport.get_write_buffer_size() < MOST_UNREAD_BYTES:
             self._transport.write(data)
 

@@ -22,7 +22,7 @@ from ipchain.trace.lateness import Lateness
 
 
 class ProcessEcosystem(Ecosystem[ProcessWorld]):
-    """The arguments are those of `ProcessWorld`."""
+    """A live run of several linked ledgers in separate processes. The arguments are those of `ProcessWorld`."""
 
     def __init__(
         self,
@@ -36,7 +36,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
         self._run = ProcessRun(scenario, speed, secured=secured)
         self.relayers: list[RemoteRelayer] = []
 
-        def world(setup: LedgerSetup) -> ProcessWorld:
+        def build_world(setup: LedgerSetup) -> ProcessWorld:
             return ProcessWorld(
                 setup.scenario,
                 watchers=partial(watchers, self.parts[setup.scenario.ledger]),
@@ -45,7 +45,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
                 calendar=self._calendar,
             )
 
-        super().__init__(scenario, "ed25519", world)
+        super().__init__(scenario, "ed25519", build_world)
         self._merger = self._run.merger(self.trace, {})
 
     def _relayer(self, link: LedgerLink, number: int) -> RemoteRelayer:
@@ -59,14 +59,14 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
         return self._run.meter.lateness
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. An interrupt ends the run early, and the traces say so.
+        """Run the whole scenario. An interrupt ends the run early, and the traces say so.
 
-        The relayers end first, so that nothing crosses while the ledgers report their final state.
+        The relayers end first, so that no packet passes between ledgers while they report their final state.
         """
-        now, why = self._run.play((self.relayers, tuple(self.worlds.values())), self._begin, progress)
+        now, end_reason = self._run.execute((self.relayers, tuple(self.worlds.values())), self._begin, progress)
         for world in self.worlds.values():
-            world.end(now, why)
-        self._end(now, why)
+            world.end(now, end_reason)
+        self._end(now, end_reason)
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""

@@ -23,19 +23,22 @@ from ipchain.errors import ComputerError
 from ipchain.live.processes.run_layout import PLUGIN_FAILED, RelayerRequest, RunLayout, SpawnRequest
 from ipchain.plugins.mistakes import PluginError
 
-_CLOSING_S: Final = 60
+_SHUTDOWN_TIMEOUT_S: Final = 60
 _LAST_LOG_LINES: Final = 5
 
 
 class ProcessFailed(ComputerError):
-    """A process exited unexpectedly. `spawned_at` is in the loop's time."""
+    """A process exited unexpectedly.
+
+    `spawned_at` is in the loop's time. `mistake` is the `PluginError` that made it exit, if any.
+    """
 
     def __init__(self, who: str, code: int, log: Path, spawned_at: float) -> None:
-        said = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        last = "\n".join(said[-_LAST_LOG_LINES:]) or "(empty)"
-        super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:\n{last}")
+        log_lines = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
+        log_tail = "\n".join(log_lines[-_LAST_LOG_LINES:]) or "(empty)"
+        super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:\n{log_tail}")
         self.spawned_at = spawned_at
-        self.mistake = PluginError(f"at {who}: {said[-1]}") if code == PLUGIN_FAILED and said else None
+        self.mistake = PluginError(f"at {who}: {log_lines[-1]}") if code == PLUGIN_FAILED and log_lines else None
 
 
 class ForkedProcess:
@@ -64,8 +67,8 @@ class ForkedProcess:
             raise ComputerError("a full disk can be played with processes on Linux only; leave out --transport mqtt")
         if not self.ended.done():
             with suppress(ProcessLookupError):
-                _, most = resource.prlimit(self.pid, resource.RLIMIT_FSIZE)
-                resource.prlimit(self.pid, resource.RLIMIT_FSIZE, (most if may else 0, most))
+                _, hard_limit = resource.prlimit(self.pid, resource.RLIMIT_FSIZE)
+                resource.prlimit(self.pid, resource.RLIMIT_FSIZE, (hard_limit if may else 0, hard_limit))
 
     def _signal(self, number: signal.Signals) -> None:
         # The pid can be reused only between the server's `waitpid` and the arrival of its report.
@@ -80,7 +83,7 @@ class ForkClient:
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         assert process.stdin is not None
         self._requests = process.stdin
-        self._spawning: deque[asyncio.Future[ForkedProcess]] = deque()
+        self._pending_spawns: deque[asyncio.Future[ForkedProcess]] = deque()
         """The server answers in the order of the requests."""
         self._alive: dict[int, ForkedProcess] = {}
         self.is_dismissed = False
@@ -90,13 +93,13 @@ class ForkClient:
     async def spawn(self, request: SpawnRequest | RelayerRequest) -> ForkedProcess:
         """Start a process for an office or a relayer that has none."""
         spawned: asyncio.Future[ForkedProcess] = asyncio.get_running_loop().create_future()
-        self._spawning.append(spawned)
+        self._pending_spawns.append(spawned)
         self.send(request)
         return await spawned
 
-    def send(self, order: RunLayout | SpawnRequest | RelayerRequest) -> None:
+    def send(self, request: RunLayout | SpawnRequest | RelayerRequest) -> None:
         """Send one line to the server."""
-        self._requests.write(json.encode(order) + b"\n")
+        self._requests.write(json.encode(request) + b"\n")
 
     async def listen(self, told: asyncio.StreamReader) -> None:
         """Read the server's reports until it exits."""
@@ -106,24 +109,26 @@ class ForkClient:
                     self.ready.set_result(None)
                 case ["spawned", pid]:
                     process = self._alive[int(pid)] = ForkedProcess(int(pid))
-                    spawned = self._spawning.popleft()
+                    spawned = self._pending_spawns.popleft()
                     if not spawned.done():  # the caller may have been cancelled
                         spawned.set_result(process)
                 case ["ended", pid, code]:
                     ended = self._alive.pop(int(pid)).ended
                     if not ended.done():
                         ended.set_result(int(code))
+
         if not self.is_dismissed:  # the server was killed, and nobody else would end its processes
             for process in self._alive.values():
                 if not process.ended.done():
                     process.kill()
                     process.ended.set_result(-signal.SIGKILL)
-        gone = ConnectionError("the fork server has exited; see its output above")
+
+        error = ConnectionError("the fork server has exited; see its output above")
         if not self.ready.done():
-            self.ready.set_exception(gone)
-        for spawned in self._spawning:
+            self.ready.set_exception(error)
+        for spawned in self._pending_spawns:
             if not spawned.done():
-                spawned.set_exception(gone)
+                spawned.set_exception(error)
 
 
 @asynccontextmanager
@@ -150,7 +155,7 @@ async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
         forks.is_dismissed = True
         process.stdin.close()
         with suppress(TimeoutError):
-            async with asyncio.timeout(_CLOSING_S):
+            async with asyncio.timeout(_SHUTDOWN_TIMEOUT_S):
                 await process.wait()
         if process.returncode is None:
             process.kill()

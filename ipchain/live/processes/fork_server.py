@@ -45,7 +45,7 @@ from ipchain.recovery.replayed_events import replayed_events
 from ipchain.scenario_driver.office_setup import office_configs
 
 _EPOCH: Final = 1
-_CLEARING_S: Final = 10
+_CLEANUP_TIMEOUT_S: Final = 10
 
 
 class ForkServer:
@@ -56,7 +56,7 @@ class ForkServer:
         self._layout = layout
         # These keys follow from the seed, so they are not secret. They serve this run only.
         self._setups = setups_of(self._scenario, "ed25519")
-        self._ledgers = {name: _Ledger(setup, layout, name) for name, setup in self._setups.items()}
+        self._ledgers = {name: _LedgerConfig(setup, layout, name) for name, setup in self._setups.items()}
         self._alive: set[int] = set()
 
     def spawn(self, request: SpawnRequest | RelayerRequest) -> None:
@@ -64,7 +64,7 @@ class ForkServer:
         signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
         pid = os.fork()
         if not pid:
-            _end_with(lambda: self._run(request))
+            _run_and_exit(lambda: self._run(request))
         self._alive.add(pid)
         _report("spawned", pid)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
@@ -88,9 +88,9 @@ class ForkServer:
             os.kill(pid, signal.SIGKILL)
         for pid in self._alive:
             os.waitpid(pid, 0)
-        latest = time.monotonic() + _CLEARING_S
+        deadline = time.monotonic() + _CLEANUP_TIMEOUT_S
         # The broker may still write while it shuts down.
-        while Path(self._layout.folder).exists() and time.monotonic() < latest:
+        while Path(self._layout.folder).exists() and time.monotonic() < deadline:
             shutil.rmtree(self._layout.folder, ignore_errors=True)
 
     def _run(self, request: SpawnRequest | RelayerRequest) -> None:
@@ -100,20 +100,20 @@ class ForkServer:
         if isinstance(request, SpawnRequest):
             self._ledgers[request.ledger].run_office(request)
         else:
-            _log_to(self._layout.relayer_log_of(request))
+            _redirect_output(self._layout.relayer_log_of(request))
             asyncio.run(run_relayer(self._layout, self._scenario, self._setups, request))
 
 
-class _Ledger:
-    """What all offices of one ledger are configured with."""
+class _LedgerConfig:
+    """The configuration that all offices of one ledger share."""
 
-    def __init__(self, setup: LedgerSetup, run: RunLayout, name: str) -> None:
+    def __init__(self, setup: LedgerSetup, run_layout: RunLayout, name: str) -> None:
         self._scenario = scenario = setup.scenario
-        self._layout = layout = run.of_ledger(name)
+        self._layout = layout = run_layout.of_ledger(name)
         self._links = setup.links
         self._signers, self._verifier = setup.keys
         # With the run's name, every ledger can check the commitments of the others.
-        self._ciphers = ciphers_of_a_run(run.network, [office.code for office in scenario.offices])
+        self._ciphers = ciphers_of_a_run(run_layout.network, [office.code for office in scenario.offices])
         power_of = scenario.consensus.power_of
         members = Membership(tuple(Member(office.code, weight=power_of(office)) for office in scenario.offices))
         self._consortium = Consortium(
@@ -121,10 +121,11 @@ class _Ledger:
         )
 
     def run_office(self, request: SpawnRequest) -> None:
-        """Run one of them until its process is killed."""
-        layout, office = self._layout, request.office
+        """Run one office of the ledger until its process is killed."""
+        layout = self._layout
+        office = request.office
         layout.data_of(office).parent.mkdir(mode=0o700, exist_ok=True)
-        log = _log_to(layout.log_of(office))
+        log = _redirect_output(layout.log_of(office))
         config = NodeConfig(
             consortium=self._consortium,
             scenario=self._scenario,
@@ -153,14 +154,15 @@ class _Ledger:
         with configure_process():
             asyncio.run(run_node(config, identity, Log(office, write), lambda _: None, is_new=request.told is None))
 
-    def _report_missed_events(self, office: OfficeId, told: Height) -> None:
+    def _report_missed_events(self, office: OfficeId, reported_height: Height) -> None:
+        """Replay the office's stored blocks, and write the events that its previous process may not have reported."""
         office_config = office_configs(self._scenario, self._signers, self._verifier, None)[office]
         blocks = blocks_of(records_in(self._layout.data_of(office)))
-        events = replayed_events(replace(office_config, links=self._links, schema=None), blocks, told)
+        events = replayed_events(replace(office_config, links=self._links, schema=None), blocks, reported_height)
         self._layout.missed_events_of(office).write_bytes(msgpack.encode([packed(event) for event in events]))
 
 
-def _log_to(path: Path) -> int:
+def _redirect_output(path: Path) -> int:
     """Append the output of this process to a file, and return its descriptor."""
     log = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
@@ -169,29 +171,29 @@ def _log_to(path: Path) -> int:
     return log
 
 
-def _end_with(work: Callable[[], None]) -> NoReturn:
+def _run_and_exit(work: Callable[[], None]) -> NoReturn:
     """Run `work` and exit. A forked process must never return to the server's loop."""
-    code = 70
+    exit_code = 70
     try:
         work()
-        code = 0
+        exit_code = 0
     except PluginError as error:
-        code = PLUGIN_FAILED
+        exit_code = PLUGIN_FAILED
         os.write(2, f"{' '.join(str(error).split())}\n".encode())
     except IpchainError as error:
-        code = 4
+        exit_code = 4
         os.write(2, f"{error}\n".encode())
     except BaseException:  # noqa: BLE001 - the process ends with it
         os.write(2, traceback.format_exc().encode())
     finally:
-        os._exit(code)
+        os._exit(exit_code)
 
 
-def _report(word: str, *facts: str | int) -> None:
+def _report(keyword: str, *values: str | int) -> None:
     """Write one short line atomically, which is safe in a signal handler."""
     # If the run was killed, its relayers exit while the server cleans up. That must not interrupt it.
     with suppress(BrokenPipeError):
-        os.write(1, " ".join(map(str, (word, *facts))).encode() + b"\n")
+        os.write(1, " ".join(map(str, (keyword, *values))).encode() + b"\n")
 
 
 def main(requests: IO[bytes]) -> None:
@@ -203,8 +205,8 @@ def main(requests: IO[bytes]) -> None:
     gc.freeze()
     _report("ready")
     try:
-        for order in requests:
-            server.spawn(json.decode(order, type=SpawnRequest | RelayerRequest))
+        for line in requests:
+            server.spawn(json.decode(line, type=SpawnRequest | RelayerRequest))
     finally:
         server.close()
 

@@ -32,7 +32,7 @@ class FrameReceiver(Protocol):
         ...
 
     def receive(self, topic: str, frame: bytes) -> None:
-        """A frame has arrived, under this topic."""
+        """Deliver a frame that has arrived under this topic."""
         ...
 
 
@@ -44,7 +44,7 @@ Key = tuple[int, int, int, OfficeId]
 
 
 class _InFlight:
-    """One message for one office. `copies` are not due yet; `due` copies wait for the broker."""
+    """One message for one office. `copies` counts its copies that are not due yet, `due` those awaiting the broker."""
 
     __slots__ = ("copies", "due", "frame", "kind", "left_at", "receiver", "sender", "topic", "was_due_at")
 
@@ -82,12 +82,12 @@ class LinkEmulator:
     ) -> None:
         self.network: Final = network
         self.receivers: dict[OfficeId, FrameReceiver] = {}
-        self._peers = {office: tuple(other for other in offices if other != office) for office in offices}
+        self._peers = {office: tuple(peer for peer in offices if peer != office) for office in offices}
         self._kinds = kinds
         self._now = now
-        self._at = at
+        self._schedule = at
         self._record = record
-        self._was_late = was_late
+        self._note_lateness = was_late
         self._on_frame = on_frame
         self._is_over = False
         self._in_flight: dict[Key, _InFlight] = {}
@@ -100,13 +100,16 @@ class LinkEmulator:
             return  # an office probes the broker with frames to itself
         if self._on_frame is not None:
             self._on_frame(sender, to, frame)
+
         now = self._now()
-        kind, size = self._kinds.get(header.kind, "?"), header.payload_bytes
+        kind = self._kinds.get(header.kind, "?")
+        size = header.payload_bytes
         receivers: Sequence[OfficeId] = self._peers[sender] if to is None else (to,)
         arrivals = self.network.broadcast(now, sender, size) if to is None else None
         if arrivals is None:
             receivers, arrivals = self.network.copies(now, sender, receivers, size)
         self._record(now, Sent(sender, kind, size, tuple(receivers), arrivals))
+
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             key = (header.sender, header.instance, header.sequence, receiver)
             in_flight = self._in_flight.get(key)
@@ -114,8 +117,8 @@ class LinkEmulator:
                 in_flight = self._in_flight[key] = _InFlight(sender, receiver, kind, now)
             if arrival != NEVER:
                 in_flight.copies += 1
-                self._at(arrival, partial(self._arrive, key=key, in_flight=in_flight))
-        self._forget(now)
+                self._schedule(arrival, partial(self._arrive, key=key, in_flight=in_flight))
+        self._forget_old(now)
 
     def forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
         """Take a frame from the broker and deliver it when it is due."""
@@ -124,45 +127,47 @@ class LinkEmulator:
         in_flight = self._in_flight.get(key)
         if in_flight is None or in_flight.frame:
             return
-        in_flight.topic, in_flight.frame = topic, frame
+
+        in_flight.topic = topic
+        in_flight.frame = frame
         if in_flight.due:
-            self._was_late(in_flight.was_due_at, self._now())
+            self._note_lateness(in_flight.was_due_at, self._now())
             for _ in range(in_flight.due):
                 self._deliver(self._now(), in_flight)
             in_flight.due = 0
-        self._end(key, in_flight)
+        self._remove_if_done(key, in_flight)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
         link = self.network.link
-        cut = [
+        dropped = [
             (key, in_flight)
             for key, in_flight in self._in_flight.items()
             if in_flight.copies and not link(in_flight.sender, in_flight.receiver).is_open
         ]
-        for key, in_flight in cut:
+        for key, in_flight in dropped:
             del self._in_flight[key]
             for _ in range(in_flight.copies):
-                self._lose(now, in_flight, "partition")
+                self._record_loss(now, in_flight, "partition")
 
     def close(self) -> None:
         """Drop all frames in flight and ignore new ones."""
         self._is_over = True
         self._in_flight.clear()
 
-    # ---- inside ----------------------------------------------------------------------------------
+    # ---- delivery --------------------------------------------------------------------------------
 
     def _arrive(self, now: Micros, *, key: Key, in_flight: _InFlight) -> None:
         if self._in_flight.get(key) is not in_flight:
-            return  # cut off on the way
+            return  # dropped in flight
         in_flight.copies -= 1
         if in_flight.frame or not self.receivers[in_flight.receiver].is_connected:
             self._deliver(now, in_flight)
-            self._end(key, in_flight)
+            self._remove_if_done(key, in_flight)
         else:
             in_flight.due += 1
             in_flight.was_due_at = now
-            self._at(now + BROKER_TIMEOUT_US, partial(self._give_up, key=key, in_flight=in_flight, due=now))
+            self._schedule(now + BROKER_TIMEOUT_US, partial(self._time_out, key=key, in_flight=in_flight, due=now))
 
     def _deliver(self, now: Micros, in_flight: _InFlight) -> None:
         endpoint = self.receivers[in_flight.receiver]
@@ -172,23 +177,23 @@ class LinkEmulator:
                 frame = frame[:-1] + bytes([frame[-1] ^ 1])  # any byte will do: the signature covers all
             endpoint.receive(in_flight.topic, frame)
         else:
-            self._lose(now, in_flight, "stopped")
+            self._record_loss(now, in_flight, "stopped")
 
-    def _give_up(self, _now: Micros, *, key: Key, in_flight: _InFlight, due: Micros) -> None:
+    def _time_out(self, _now: Micros, *, key: Key, in_flight: _InFlight, due: Micros) -> None:
         if self._in_flight.get(key) is in_flight and in_flight.due:
             in_flight.due -= 1
             # Date the loss at the due time, because later messages on this link have arrived since.
-            self._lose(due, in_flight, "lost")
-            self._end(key, in_flight)
+            self._record_loss(due, in_flight, "lost")
+            self._remove_if_done(key, in_flight)
 
-    def _lose(self, now: Micros, in_flight: _InFlight, why: str) -> None:
-        self._record(now, Lost(in_flight.sender, in_flight.receiver, in_flight.kind, why))
+    def _record_loss(self, now: Micros, in_flight: _InFlight, reason: str) -> None:
+        self._record(now, Lost(in_flight.sender, in_flight.receiver, in_flight.kind, reason))
 
-    def _end(self, key: Key, in_flight: _InFlight) -> None:
+    def _remove_if_done(self, key: Key, in_flight: _InFlight) -> None:
         if not (in_flight.copies or in_flight.due):
             del self._in_flight[key]
 
-    def _forget(self, now: Micros) -> None:
+    def _forget_old(self, now: Micros) -> None:
         """Forget old messages that the network model dropped and the broker never forwarded."""
         while self._in_flight:
             key, oldest = next(iter(self._in_flight.items()))

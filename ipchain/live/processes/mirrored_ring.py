@@ -17,28 +17,33 @@ from ipchain.scenario_driver.office_keys import public_half, secret_of
 
 
 class MirroredRing(KeyRing):
-    """It calls `changed` after each change. `changes` is what `event_keys.replay_changes` takes."""
+    """A key ring that logs its changes and calls `on_change` after each.
 
-    __slots__ = ("_changed", "_office", "_role", "_scenario", "changes")
+    `changes` is in the form that `event_keys.replay_changes` takes.
+    """
 
-    def __init__(self, scenario: Scenario, first: Signer, role: KeyRole, changed: Callable[[], object]) -> None:
-        super().__init__(first)
+    __slots__ = ("_office", "_on_change", "_role", "_scenario", "changes")
+
+    def __init__(
+        self, scenario: Scenario, first_signer: Signer, role: KeyRole, on_change: Callable[[], object]
+    ) -> None:
+        super().__init__(first_signer)
         self.changes: Final[list[bytes]] = []
         self._scenario = scenario
-        self._office = first.office
+        self._office = first_signer.office
         self._role = role
-        self._changed = changed
+        self._on_change = on_change
 
     def put(self, key: bytes, signer: Signer) -> None:
-        """Add a key. It follows from the seed, like all keys of a scenario."""
+        """Add a key. Its secret is derived from the seed, like all keys of a scenario."""
         super().put(key, signer)
         owner = (self._scenario, self._office, self._role)
-        number = next(one for one in count(1) if public_half(*owner, one) == key)
-        self.changes.append(secret_of(*owner, number).expose())
-        self._changed()
+        key_number = next(candidate for candidate in count(1) if public_half(*owner, candidate) == key)
+        self.changes.append(secret_of(*owner, key_number).expose())
+        self._on_change()
 
     def lose(self) -> None:
         """Remove all keys."""
         super().lose()
         self.changes.append(ALL_LOST)
-        self._changed()
+        self._on_change()

@@ -12,9 +12,9 @@ from ipchain.errors import IpchainError
 CONNECT: Final = 1
 PUBLISH: Final = 3
 
-_MOST_LENGTH_BYTES: Final = 4
+_MAX_LENGTH_BYTES: Final = 4
 _KEEP_ALIVE: Final = slice(8, 10)
-"""The position in the body of a CONNECT, after protocol name, level and flags (3.1.2)."""
+"""The position of the keep-alive in the body of a CONNECT, after protocol name, level and flags (3.1.2)."""
 
 
 class NoPacket(IpchainError):
@@ -44,77 +44,80 @@ class Publish(NamedTuple):
 class Packets:
     """Splits the byte stream of one connection into packets."""
 
-    __slots__ = ("_read",)
+    __slots__ = ("_buffer",)
 
     def __init__(self) -> None:
-        self._read = bytearray()
+        self._buffer = bytearray()
 
     def feed(self, data: bytes) -> Iterator[Packet]:
-        """The packets that are complete with these bytes. Raises NoPacket."""
-        read = self._read
-        read += data
+        """Buffer these bytes, and yield the packets that they complete. Raises NoPacket."""
+        buffer = self._buffer
+        buffer += data
         start = 0
         try:
-            while (sized := _length(read, start)) is not None:
-                behind_head, length = sized
-                end = behind_head + length
-                if end > len(read):
+            while True:
+                header = _decode_length(buffer, start)
+                if header is None:
                     break
-                packet = Packet(bytes(read[start:behind_head]), bytes(read[behind_head:end]))
+                body_start, length = header
+                end = body_start + length
+                if end > len(buffer):
+                    break
+                packet = Packet(bytes(buffer[start:body_start]), bytes(buffer[body_start:end]))
                 start = end
                 yield packet
         finally:
-            del read[:start]
+            del buffer[:start]
 
 
-def _length(read: bytearray, start: int) -> tuple[int, int] | None:
-    """The end of the fixed header and the remaining length; None if the header is incomplete."""
+def _decode_length(buffer: bytearray, start: int) -> tuple[int, int] | None:
+    """Return the end of the fixed header and the remaining length; None if the header is incomplete."""
     length = 0
-    for place in range(_MOST_LENGTH_BYTES):
-        at = start + 1 + place
-        if at >= len(read):
+    for index in range(_MAX_LENGTH_BYTES):
+        position = start + 1 + index
+        if position >= len(buffer):
             return None
-        length |= (read[at] & 0x7F) << (7 * place)
-        if read[at] < 0x80:
-            return at + 1, length
-    raise NoPacket(f"a packet's length has at most {_MOST_LENGTH_BYTES} bytes, this one goes on")
+        length |= (buffer[position] & 0x7F) << (7 * index)
+        if buffer[position] < 0x80:
+            return position + 1, length
+    raise NoPacket(f"a packet's length has at most {_MAX_LENGTH_BYTES} bytes, this one goes on")
 
 
 def parse_publish(packet: Packet) -> Publish:
     """Parse a PUBLISH. Raises NoPacket."""
     body = packet.body
-    behind_topic = 2 + int.from_bytes(body[:2], "big")
-    is_numbered = bool(packet.head[0] & 0b0110)
-    behind_number = behind_topic + 2 * is_numbered
-    if behind_number > len(body):
-        raise NoPacket(f"a PUBLISH of {len(body)} bytes names a topic of {behind_topic - 2}")
-    number = int.from_bytes(body[behind_topic:behind_number], "big")
-    return Publish(body[2:behind_topic].decode("utf-8", "replace"), body[behind_number:], number)
+    topic_end = 2 + int.from_bytes(body[:2], "big")
+    has_identifier = bool(packet.head[0] & 0b0110)
+    payload_start = topic_end + 2 * has_identifier
+    if payload_start > len(body):
+        raise NoPacket(f"a PUBLISH of {len(body)} bytes names a topic of {topic_end - 2}")
+    identifier = int.from_bytes(body[topic_end:payload_start], "big")
+    return Publish(body[2:topic_end].decode("utf-8", "replace"), body[payload_start:], identifier)
 
 
 def publish(topic: str, payload: bytes) -> bytes:
-    """A PUBLISH that asks for no acknowledgement."""
-    name = topic.encode()
-    body = len(name).to_bytes(2, "big") + name + payload
+    """Encode a PUBLISH that asks for no acknowledgement."""
+    encoded_topic = topic.encode()
+    body = len(encoded_topic).to_bytes(2, "big") + encoded_topic + payload
     return bytes((PUBLISH << 4,)) + _encode_length(len(body)) + body
 
 
 def acknowledgement(number: int) -> bytes:
-    """The PUBACK of a numbered PUBLISH (3.4)."""
+    """Encode the PUBACK for this packet identifier (3.4)."""
     return b"\x40\x02" + number.to_bytes(2, "big")
 
 
 def without_keep_alive(connect: Packet) -> bytes:
-    """The CONNECT with a keep-alive of 0: the broker waits for this client however long it is silent (3.1.2.10)."""
+    """Return the CONNECT with a keep-alive of 0, so that the broker never drops a silent client (3.1.2.10)."""
     body = bytearray(connect.body)
     body[_KEEP_ALIVE] = b"\0\0"
     return connect.head + body
 
 
 def _encode_length(length: int) -> bytes:
-    told = bytearray()
+    encoded = bytearray()
     while length > 0x7F:
-        told.append(length & 0x7F | 0x80)
+        encoded.append(length & 0x7F | 0x80)
         length >>= 7
-    told.append(length)
-    return bytes(told)
+    encoded.append(length)
+    return bytes(encoded)

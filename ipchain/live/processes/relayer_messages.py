@@ -1,4 +1,4 @@
-"""What a run and the process of a relayer tell each other, one JSON line each."""
+"""The messages between a live run and the process of a relayer, one JSON line each."""
 
 from datetime import date
 
@@ -11,10 +11,11 @@ from ipchain.scenario.sections.faults import RelayFault
 class Situation(Struct, frozen=True):
     """To the relayer, at the start and after every change: what it would know in a simulation.
 
-    `first_day` is the legal date at moment 0, after the jumps so far. `up` and `free` list offices by ledger.
+    `first_day` is the legal date at moment 0, after the calendar jumps so far. By ledger, `up` lists the offices that
+    are running, and `free` those of them that are not paused.
 
-    A relayer that will lie also gets the changes of the offices' event `keys` (`MirroredRing.changes`), and the
-    `events` since the last `Situation` by which it follows thefts. Each event comes with its ledger.
+    A Byzantine relayer also gets the changes of the offices' event `keys` (`MirroredRing.changes`), and the `events`
+    since the last update from which it learns of stolen keys. Each event comes with its ledger.
     """
 
     started_ns: int
@@ -35,7 +36,7 @@ class Recorded(Struct, frozen=True, tag=True):
 
 
 class WasLate(Struct, frozen=True, tag=True):
-    """From the relayer: its worst lateness so far."""
+    """From the relayer: its worst lateness so far. Something that was `due` happened only `at` this time."""
 
     due: Micros
     at: Micros

@@ -1,6 +1,6 @@
 """Runs an `ipchain.ecosystem.relayer.Relayer` in its own process.
 
-It is a client of the offices' control sockets, with one connection for each question or proof. It never reaches a
+It is a client of the offices' control sockets, with one connection for each query or proof. It never connects to a
 broker: only members can send frames.
 """
 
@@ -34,13 +34,13 @@ from ipchain.scenario_driver.host import Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.office_keys import simulated_network
 from ipchain.scenario_driver.run_calendar import RunCalendar
 
-_SITUATIONS: Final = json.Decoder(Situation)
+_UPDATE_DECODER: Final = json.Decoder(Situation)
 
 
 async def run_relayer(
     layout: RunLayout, scenario: Scenario, setups: Mapping[str, LedgerSetup], request: RelayerRequest
 ) -> None:
-    """Relay from the first `Situation` until the run closes the connection."""
+    """Relay from the run's first update until the run closes the connection."""
     with short_address(layout.socket_of(request)) as address:
         reader, writer = await asyncio.open_unix_connection(address, limit=MOST_TOLD_BYTES)
     loop = asyncio.get_running_loop()
@@ -50,44 +50,50 @@ async def run_relayer(
         failures.append(context.get("exception") or context["message"])
         writer.close()
 
-    def report(one: Report) -> None:
-        writer.write(json.encode(one) + b"\n")
+    def report(message: Report) -> None:
+        writer.write(json.encode(message) + b"\n")
 
     def legal_date(now: Micros) -> date:
         return calendar.legal_date(now)
 
     loop.set_exception_handler(fail)
     schedule = RunSchedule(_ReportingMeter(report))
-    between = next(link.between for link in scenario.links if link.id == request.link)
-    ledgers = {name: _Offices(setups[name].scenario, layout.of_ledger(name), schedule) for name in between}
-    first, second = (End(ledgers[name], setups[name].link(request.link)) for name in between)
+    ledger_names = next(link.between for link in scenario.links if link.id == request.link)
+    ledgers = {name: _RemoteOffices(setups[name].scenario, layout.of_ledger(name), schedule) for name in ledger_names}
+    first_end, second_end = (End(ledgers[name], setups[name].link(request.link)) for name in ledger_names)
+
     rings = {
         (name, office): KeyRing(signer) for name, setup in setups.items() for office, signer in setup.keys[0].items()
     }
-    liars = FalseSigners(scenario, lambda ledger, office: rings[ledger, office])
+    forgers = FalseSigners(scenario, lambda ledger, office: rings[ledger, office])
     relayer = relayer_of(
         scenario,
         request.number,
-        (first, second),
+        (first_end, second_end),
         legal_date,
-        lambda at, event: report(Recorded(at, packed(event))),
-        liars,
+        lambda moment, event: report(Recorded(moment, packed(event))),
+        forgers,
     )
     relayer.begin()
+
     async for line in reader:
-        told = _SITUATIONS.decode(line)
-        clock, calendar = RunClock(told.started_ns, Fraction(*told.speed)), RunCalendar(told.first_day)
+        update = _UPDATE_DECODER.decode(line)
+        clock = RunClock(update.started_ns, Fraction(*update.speed))
+        calendar = RunCalendar(update.first_day)
         for name, offices in ledgers.items():
-            offices.clock, offices.up, offices.free = clock, told.up[name], told.free[name]
-        for name, office, changes in told.keys:
+            offices.clock = clock
+            offices.up = update.up[name]
+            offices.free = update.free[name]
+        for name, office, changes in update.keys:
             replay_changes(rings[name, office], simulated_network(setups[name].scenario), office, changes)
-        for name, raw in told.events:
-            event = unpacked(raw)
-            for see in liars.listeners(name).get(type(event), ()):
-                see(clock.now(), event)
-        for name in {**relayer.faults, **told.faults}:
-            relayer.set_fault(name, told.faults.get(name))
+        for name, packed_event in update.events:
+            event = unpacked(packed_event)
+            for listener in forgers.listeners(name).get(type(event), ()):
+                listener(clock.now(), event)
+        for name in {**relayer.faults, **update.faults}:
+            relayer.set_fault(name, update.faults.get(name))
         schedule.begin(clock)
+
     schedule.close()
     for failure in failures:
         raise failure if isinstance(failure, BaseException) else RuntimeError(failure)
@@ -106,8 +112,8 @@ class _ReportingMeter(LatenessMeter):
         super().note(due, now)
 
 
-class _Offices:
-    """The `ipchain.ecosystem.ends.Offices` of one ledger. What an office does not answer is lost."""
+class _RemoteOffices:
+    """The `ipchain.ecosystem.ends.Offices` of one ledger. A call that an office does not answer is dropped."""
 
     clock: RunClock
     up: Collection[OfficeId] = ()
@@ -126,20 +132,20 @@ class _Offices:
         return office in self.free
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
-        async def put(control: ControlClient) -> None:
+        async def query(control: ControlClient) -> None:
             answer = await control.ask(question)
             answered(self.clock.now(), answer)
 
-        self._call(office, put)
+        self._call(office, query)
 
     def submit(
         self, now: Micros, office: OfficeId, reference: str, request: Request, on: Calendar, accepted: OnAccepted
     ) -> None:
-        async def file(control: ControlClient) -> None:
-            said = await control.hand_in(on(now), reference, request)
-            accepted(self.clock.now(), said.is_in)
+        async def send_request(control: ControlClient) -> None:
+            response = await control.hand_in(on(now), reference, request)
+            accepted(self.clock.now(), response.is_in)
 
-        self._call(office, file)
+        self._call(office, send_request)
 
     def _call(self, office: OfficeId, work: Callable[[ControlClient], Awaitable[None]]) -> None:
         async def call() -> None:
@@ -149,9 +155,9 @@ class _Offices:
 
         task = asyncio.get_running_loop().create_task(call())
         self._calls.add(task)
-        task.add_done_callback(self._done)
+        task.add_done_callback(self._on_call_done)
 
-    def _done(self, task: asyncio.Task[None]) -> None:
+    def _on_call_done(self, task: asyncio.Task[None]) -> None:
         self._calls.discard(task)
         if not task.cancelled():
             task.result()  # a bug reaches the loop's exception handler

@@ -37,10 +37,10 @@ _START_TIMEOUT_S: Final = 120
 
 _POLL_S: Final = 0.01
 
-_UNCOUNTED: Final = -1
+_UNKNOWN_RECORD_COUNT: Final = -1
 """The number of unsynced records of a killed process is unknown."""
 
-_STOPPED_BY_ITS_DISK: Final = 4
+_STORE_FAILED: Final = 4
 """The exit code of an office whose store failed (see `fork_server`)."""
 
 RecordEvent = Callable[[Micros, Event], None]
@@ -48,13 +48,13 @@ RecordEvent = Callable[[Micros, Event], None]
 
 @dataclass(frozen=True, slots=True)
 class FetchedCopy:
-    """What an office said of some rights at the end of a run, with `height` blocks."""
+    """The views of some rights, fetched from an office at the end of a run, when it had `height` blocks."""
 
     height: Height
     views: Mapping[RightId, RightView | None]
 
     def view(self, right: RightId, _on: date) -> RightView | None:
-        """What it said of this right; None for a record that it was not asked about."""
+        """Return the office's view of this right; None if it was not fetched."""
         return self.views.get(right)
 
 
@@ -80,31 +80,32 @@ class RemoteOffice:
         self.status: CoreStatus | None = None
         """The last reported status of its core; None while it is down."""
         self.copy: FetchedCopy | None = None
-        """Set by `show_end`, if it runs."""
+        """Set by `show_end` if the office is running at the end."""
         self.rings: dict[KeyRole, MirroredRing] = {}
-        """Its keys, as far as the scenario has touched them."""
+        """Its key rings, for the roles that the scenario has used."""
         self.unpaused = asyncio.Event()
         self.unpaused.set()
         self._ledger = ledger
-        self._who = f"{office} on the ledger '{ledger}'" if ledger else office
+        self._description = f"{office} on the ledger '{ledger}'" if ledger else office
         self._layout = layout
         self._forks = forks
         self._proxy = proxy
         self._now = now
         self._record = record
-        self._failed = failed
+        self._on_failure = failed
         self._process: ForkedProcess | None = None
         self._killed: ForkedProcess | None = None
         self._killed_at: Micros | None = None
         self._is_over = False
-        self._is_full = False
-        self._errors: Sequence[ClockError] = ()
-        self._schema = 0
-        """That of its last upgrade."""
-        self._starts = 0
+        self._is_disk_full = False
+        self._clock_errors: Sequence[ClockError] = ()
+        self._schema_version = 0
+        """The version of its last upgrade; 0 before any."""
+        self._generation = 0
+        """Grows with each `begin` and `kill`, so that a waiting `begin` can tell that it was superseded."""
         self._interruptions = 0
         """How often it was killed or paused."""
-        self._asked: list[tuple[Micros, int]] = []
+        self._pending_pings: list[tuple[Micros, int]] = []
         """Unanswered pings: the time of each, and `_interruptions` at that time."""
         self._reported: list[Event] = []
         """Its last reported block and the events since."""
@@ -120,70 +121,78 @@ class RemoteOffice:
         while not self._is_over:
             (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
             self._process = process = await self._forks.spawn(request)
-            process.ended.add_done_callback(partial(self._ended, process))
+            process.ended.add_done_callback(partial(self._on_exit, process))
             while not (process.ended.done() or (self.data / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
                 await asyncio.sleep(_POLL_S)
             if process.ended.done():
                 continue
+
             async with connect(self.data, self._receive, patience_s=_START_TIMEOUT_S) as control:
                 await control.follow()
                 self._report_missed_events()
                 for role in tuple(self.rings):
                     await control.set_keys(role, self.rings[role].changes)
-                if self._schema:
-                    await control.set_schema(self._schema)
+                if self._schema_version:
+                    await control.set_schema(self._schema_version)
                 self._control.set_result(control)
                 await control.gone.wait()
             await process.ended
             request = replace(request, start=request.start + 1, told=self._height)
 
     async def control(self) -> ControlClient:
-        """The control client of the current process, or of the next one while the office is down."""
+        """Return the control client of the current process, or wait for the next one while the office is down."""
         return await asyncio.shield(self._control)
 
     async def begin(self, clock: RunClock) -> None:
         """Tell the waiting process to start, unless a crash comes first."""
-        self._starts = mine = self._starts + 1
+        self._generation = generation = self._generation + 1
         control = await self.control()
         await self.unpaused.wait()
-        if mine != self._starts:
+        if generation != self._generation:
             return
+
         self._killed_at = None
         self.status = CoreStatus("follower", 0, None, self._height)
         self._proxy.is_running = True
         with suppress(OfficeGone):
             await control.begin(clock)
-            if self._errors:
-                await control.misread(self._errors)
+            if self._clock_errors:
+                await control.misread(self._clock_errors)
 
     async def answers(self, now: Micros) -> bool:
-        """Ping the office and wait. False if it is down or paused, or was meanwhile."""
+        """Ping the office and wait for its response. Return False if it is down or paused, or was meanwhile."""
         interruptions = self._interruptions
         if self.status is None or not self.unpaused.is_set():
             return False
-        question = (now, interruptions)
-        self._asked.append(question)
+
+        ping = (now, interruptions)
+        self._pending_pings.append(ping)
         with suppress(OfficeGone):
             await (await self.control()).standing()
-        self._asked.remove(question)
+        self._pending_pings.remove(ping)
         return interruptions == self._interruptions
 
     @property
     def unanswered_since(self) -> Micros | None:
         """The time of the oldest unanswered ping since the last crash or pause, if any."""
-        return next((at for at, interruptions in self._asked if interruptions == self._interruptions), None)
+        return next(
+            (sent_at for sent_at, interruptions in self._pending_pings if interruptions == self._interruptions), None
+        )
 
     def kill(self, now: Micros) -> None:
         """Kill the process and record the crash."""
-        self._starts += 1
+        self._generation += 1
         self._interruptions += 1
         if self._process is None or self.status is None:
             return
-        self._killed, self._killed_at, self.status = self._process, now, None
+
+        self._killed = self._process
+        self._killed_at = now
+        self.status = None
         self._proxy.is_running = False
         self._control = asyncio.get_running_loop().create_future()
         self._process.kill()
-        self._record(now, OfficeStopped(self.office, _UNCOUNTED))
+        self._record(now, OfficeStopped(self.office, _UNKNOWN_RECORD_COUNT))
 
     def pause(self) -> None:
         """Stop the process with SIGSTOP."""
@@ -200,19 +209,19 @@ class RemoteOffice:
 
     def fill_disk(self) -> None:
         """Forbid writes, so that the process exits at its next record as on a full disk."""
-        self._is_full = True
+        self._is_disk_full = True
         if self._process is not None and self.status is not None:
             self._process.allow_writes(may=False)
 
     def make_room(self) -> None:
-        """Allow writes again."""
-        self._is_full = False
+        """Allow writes again after `fill_disk`."""
+        self._is_disk_full = False
         if self._process is not None:
             self._process.allow_writes(may=True)
 
     async def set_clock(self, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors. They survive a restart."""
-        self._errors = errors
+        self._clock_errors = errors
         if self.status is not None:
             with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
                 await (await self.control()).misread(errors)
@@ -223,8 +232,8 @@ class RemoteOffice:
             await (await self.control()).set_keys(role, self.rings[role].changes)
 
     async def upgrade(self, version: int) -> bool:
-        """Let the office read the schemas up to this one. False if its process has already stopped for a schema."""
-        self._schema = version
+        """Let the office read schemas up to this version. Return False if it has already halted at a schema."""
+        self._schema_version = version
         try:
             with suppress(OfficeGone):  # `run` tells the next one
                 await (await self.control()).set_schema(version)
@@ -238,12 +247,13 @@ class RemoteOffice:
             return ()
         self.resume()
         control = await self.control()
-        # The questions leave in one write, so the office answers them all from one state.
+        # The queries leave in one write, so the office answers them all from one state.
         reads = asyncio.gather(*(control.read(right, on) for right in rights))
-        told, shown = await asyncio.gather(reads, control.show_end(on))
+        responses, final_events = await asyncio.gather(reads, control.show_end(on))
         self._record = _ignore
-        self.copy = FetchedCopy(self._height, {right: one.view for right, one in zip(rights, told, strict=True)})
-        return shown
+        views = {right: response.view for right, response in zip(rights, responses, strict=True)}
+        self.copy = FetchedCopy(self._height, views)
+        return final_events
 
     async def end(self) -> None:
         """Kill the process and wait for its exit."""
@@ -253,23 +263,23 @@ class RemoteOffice:
             process.kill()
             await process.ended
 
-    def _ended(self, process: ForkedProcess, ended: "asyncio.Future[int]") -> None:
-        if self._is_full and process is self._process and ended.result() == _STOPPED_BY_ITS_DISK:
+    def _on_exit(self, process: ForkedProcess, ended: "asyncio.Future[int]") -> None:
+        if self._is_disk_full and process is self._process and ended.result() == _STORE_FAILED:
             self.kill(self._now())
         elif process is not self._killed:
             log = self._layout.log_of(self.office)
-            self._failed(ProcessFailed(self._who, ended.result(), log, process.spawned_at))
+            self._on_failure(ProcessFailed(self._description, ended.result(), log, process.spawned_at))
 
     # ---- events ----------------------------------------------------------------------------------
 
-    def _receive(self, word: Happened | Spoke | Heard) -> None:
-        if isinstance(word, Happened):
-            self._take(word.at, unpacked(word.event))
+    def _receive(self, message: Happened | Spoke | Heard) -> None:
+        if isinstance(message, Happened):
+            self._handle_event(message.at, unpacked(message.event))
 
-    def _take(self, at: Micros, event: Event) -> None:
+    def _handle_event(self, moment: Micros, event: Event) -> None:
         if self._killed_at is not None:
             # The process ran on until the signal arrived. Date its last events before the crash.
-            at = min(at, self._killed_at - 1)
+            moment = min(moment, self._killed_at - 1)
         match event:
             case BlockCommitted():
                 self._height = event.height
@@ -277,26 +287,26 @@ class RemoteOffice:
             case OfficeStarted():
                 self._height = event.height
             case LeaderChosen() | RoundEntered() | SteppedDown() if self.status is not None:
-                self.status = _after(self.status, event)
+                self.status = _update_status(self.status, event)
         self._reported.append(event)
-        self._record(at, event)
+        self._record(moment, event)
 
     def _report_missed_events(self) -> None:
         """Record the events that the previous process did not report before it was killed."""
-        left = self._layout.missed_events_of(self.office)
-        if left.exists():
-            told = tuple(self._reported)
-            for event in map(unpacked, msgpack.decode(left.read_bytes())):
-                if event not in told:
-                    self._take(0 if self._killed_at is None else self._killed_at, event)
-            left.unlink()
+        events_file = self._layout.missed_events_of(self.office)
+        if events_file.exists():
+            reported_events = tuple(self._reported)
+            for event in map(unpacked, msgpack.decode(events_file.read_bytes())):
+                if event not in reported_events:
+                    self._handle_event(0 if self._killed_at is None else self._killed_at, event)
+            events_file.unlink()
 
 
 def _ignore(_at: Micros, _event: Event) -> None:
     pass
 
 
-def _after(status: CoreStatus, event: LeaderChosen | RoundEntered | SteppedDown) -> CoreStatus:
+def _update_status(status: CoreStatus, event: LeaderChosen | RoundEntered | SteppedDown) -> CoreStatus:
     match event:
         case LeaderChosen():
             return CoreStatus(LEADING[0], event.round, event.office, status.committed)

@@ -1,4 +1,4 @@
-"""Controls the process of one relayer: tells it the faults and which offices run, and records what it hands in."""
+"""Controls the process of one relayer: sends it the faults and the offices' status, and records its events."""
 
 import asyncio
 from collections.abc import Callable, Mapping
@@ -29,8 +29,8 @@ from ipchain.trace import (
     OfficeStopped,
 )
 
-_CHANGES: Final = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, CalendarJumped)
-_REPORTS: Final[json.Decoder[Report]] = json.Decoder(Report)
+_STATUS_EVENTS: Final = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, CalendarJumped)
+_REPORT_DECODER: Final[json.Decoder[Report]] = json.Decoder(Report)
 
 
 class RemoteRelayer:
@@ -50,11 +50,11 @@ class RemoteRelayer:
         self._calendar = calendar
         self._record = record
         self._faults: dict[str, RelayFault] = {}
-        self._will_lie = any(
-            isinstance(what := fault.what, RelayFault) and (what.link, what.how) == (request.link, "lying")
+        self._is_byzantine = any(
+            isinstance(fault.what, RelayFault) and fault.what.link == request.link and fault.what.how == "lying"
             for fault in run.scenario.faults
         )
-        self._events: list[tuple[str, bytes]] = []
+        self._unsent_events: list[tuple[str, bytes]] = []
         self._is_over = False
 
     # ---- Carrier ---------------------------------------------------------------------------------
@@ -62,99 +62,104 @@ class RemoteRelayer:
     def begin(self) -> None:
         """Watch the ledgers."""
         for name, world in self._worlds.items():
-            world.listen(dict.fromkeys(_CHANGES, (self._changed,)))
-            if self._will_lie:
-                world.listen(dict.fromkeys((FaultBegan, KeyChanged), (partial(self._pass_on, name),)))
+            world.listen(dict.fromkeys(_STATUS_EVENTS, (self._schedule_update,)))
+            if self._is_byzantine:
+                world.listen(dict.fromkeys((FaultBegan, KeyChanged), (partial(self._forward_event, name),)))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
-        """Begin the fault with this id, or end it."""
+        """Begin the fault with this id, or end it if `fault` is None."""
         if fault is None:
             del self._faults[name]
         else:
             self._faults[name] = fault
-        self._tell()
+        self._send_update()
 
     # ---- Remote ----------------------------------------------------------------------------------
 
     async def set_up(self, cleanup: AsyncExitStack, layout: RunLayout, forks: ForkClient) -> None:
         """Listen for its process."""
-        self._layout, self._forks = layout, forks
-        self._connected: asyncio.Queue[tuple[asyncio.StreamReader, asyncio.StreamWriter]] = asyncio.Queue()
+        self._layout = layout
+        self._forks = forks
+        self._connections: asyncio.Queue[tuple[asyncio.StreamReader, asyncio.StreamWriter]] = asyncio.Queue()
 
-        def connected(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        def on_connected(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
             cleanup.callback(writer.close)
-            self._connected.put_nowait((reader, writer))
+            self._connections.put_nowait((reader, writer))
 
         path = layout.socket_of(self._request)
         path.parent.mkdir()
         with short_address(path) as address:
-            cleanup.callback((await asyncio.start_unix_server(connected, address)).close)
+            server = await asyncio.start_unix_server(on_connected, address)
+            cleanup.callback(server.close)
 
     async def fork(self) -> None:
         """Start its process, and wait until it has connected."""
         self.process = await self._forks.spawn(self._request)
-        self.process.ended.add_done_callback(self._ended)
-        reader, self._writer = await self._connected.get()
-        self._reading = self._run.spawn(self._read(reader))
+        self.process.ended.add_done_callback(self._on_exit)
+        reader, self._writer = await self._connections.get()
+        self._reading = self._run.spawn(self._read_reports(reader))
 
     def start(self) -> None:
-        """The first `Situation` starts it."""
-        self._tell()
+        """Send the first update, which starts the relayer."""
+        self._send_update()
 
     async def close(self) -> None:
-        """The process exits when its input ends."""
+        """Close the input of the process, which makes it exit, and read its last reports."""
         self._is_over = True
         with suppress(OSError):  # it has just died
             self._writer.write_eof()
         await self._reading
 
-    # ---- inside ----------------------------------------------------------------------------------
+    # ---- messages to and from the process --------------------------------------------------------
 
-    def _changed(self, now: Micros, _event: Event) -> None:
+    def _schedule_update(self, now: Micros, _event: Event) -> None:
         # An event may be recorded just before its change takes effect.
-        self._run.at(now, lambda _now: self._tell())
+        self._run.at(now, lambda _now: self._send_update())
 
-    def _pass_on(self, ledger: str, now: Micros, event: Event) -> None:
-        self._events.append((ledger, packed(event)))
-        self._changed(now, event)
+    def _forward_event(self, ledger: str, now: Micros, event: Event) -> None:
+        self._unsent_events.append((ledger, packed(event)))
+        self._schedule_update(now, event)
 
-    def _tell(self) -> None:
+    def _send_update(self) -> None:
         if self._is_over or self._writer.is_closing():
             return
-        clock, worlds = self._run.clock, self._worlds.items()
-        situation = Situation(
+
+        clock = self._run.clock
+        worlds = self._worlds.items()
+        update = Situation(
             clock.started_ns,
             clock.speed.as_integer_ratio(),
             self._calendar.legal_date(0),
             self._faults,
-            up={name: _offices(world, world.is_up) for name, world in worlds},
-            free={name: _offices(world, world.is_free) for name, world in worlds},
+            up={name: _select_offices(world, world.is_up) for name, world in worlds},
+            free={name: _select_offices(world, world.is_free) for name, world in worlds},
             keys=tuple(
                 (name, office, tuple(remote.rings[KeyRole.EVENT].changes))
                 for name, world in worlds
                 for office, remote in world.remotes.items()
-                if self._will_lie and KeyRole.EVENT in remote.rings
+                if self._is_byzantine and KeyRole.EVENT in remote.rings
             ),
-            events=tuple(self._events),
+            events=tuple(self._unsent_events),
         )
-        self._events.clear()
-        self._writer.write(json.encode(situation) + b"\n")
+        self._unsent_events.clear()
+        self._writer.write(json.encode(update) + b"\n")
 
-    async def _read(self, reader: asyncio.StreamReader) -> None:
-        with suppress(ConnectionError):  # `_ended` says why
+    async def _read_reports(self, reader: asyncio.StreamReader) -> None:
+        with suppress(ConnectionError):  # `_on_exit` says why
             async for line in reader:
-                report = _REPORTS.decode(line)
+                report = _REPORT_DECODER.decode(line)
                 if isinstance(report, Recorded):
                     self._record(report.at, unpacked(report.event))
                 else:
                     self._run.meter.note(report.due, report.at)
 
-    def _ended(self, ended: "asyncio.Future[int]") -> None:
+    def _on_exit(self, ended: "asyncio.Future[int]") -> None:
         if not self._is_over:
             request = self._request
-            who, log = f"relayer {request.number} of the link '{request.link}'", self._layout.relayer_log_of(request)
-            self._run.fail(ProcessFailed(who, ended.result(), log, self.process.spawned_at))
+            description = f"relayer {request.number} of the link '{request.link}'"
+            log = self._layout.relayer_log_of(request)
+            self._run.fail(ProcessFailed(description, ended.result(), log, self.process.spawned_at))
 
 
-def _offices(world: ProcessWorld, test: Callable[[OfficeId], bool]) -> tuple[OfficeId, ...]:
-    return tuple(office.code for office in world.scenario.offices if test(office.code))
+def _select_offices(world: ProcessWorld, predicate: Callable[[OfficeId], bool]) -> tuple[OfficeId, ...]:
+    return tuple(office.code for office in world.scenario.offices if predicate(office.code))

@@ -1,4 +1,4 @@
-"""Plays the processes of one run: starts them, gives them one clock, merges their events, and removes them.
+"""Manages the processes of one live run: starts them, gives them one clock, merges their events, and removes them.
 
 Processes, sockets and folders are removed however the run ends.
 """
@@ -29,7 +29,7 @@ NETWORK: Final = "run"
 _MERGE_DELAY_US: Final = 2 * SECOND
 """Real time that an event may take from its process into the trace."""
 
-_CLOSING_S: Final = 120
+_SHUTDOWN_TIMEOUT_S: Final = 120
 
 
 class Remote(Protocol):
@@ -49,7 +49,10 @@ class Remote(Protocol):
 
 
 class ProcessRun(RealTimeRun):
-    """`secured` uses TLS. If `recordings` names a folder, the inputs of each office are recorded there."""
+    """A live run with one process for each office and relayer.
+
+    `secured` uses TLS. If `recordings` names a folder, the inputs of each office are recorded there.
+    """
 
     def __init__(self, scenario: Scenario, speed: Fraction, *, secured: bool, recordings: Path | None = None) -> None:
         super().__init__(scenario, speed)
@@ -60,44 +63,45 @@ class ProcessRun(RealTimeRun):
         self._tasks: set[asyncio.Task[None]] = set()
 
     def now(self) -> Micros:
-        """The time of the run."""
+        """Return the time of the run."""
         return self.clock.now()
 
-    def merger(self, trace: Trace, at_once: Listeners) -> EventMerger:
-        """A merger for this trace. It is flushed after those made before it, so their traces may feed it."""
-        self._mergers.append(EventMerger(trace, at_once, self.merge_delay_us))
+    def merger(self, trace: Trace, immediate_listeners: Listeners) -> EventMerger:
+        """Create a merger for this trace. It is flushed after those created before it, so their traces may feed it."""
+        self._mergers.append(EventMerger(trace, immediate_listeners, self.merge_delay_us))
         return self._mergers[-1]
 
-    def play(
+    def execute(
         self, groups: Sequence[Sequence[Remote]], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
-        """Play the run, and return when and why it ended. `begin` schedules the steps and faults.
+        """Execute the run, and return when and why it ended. `begin` schedules the steps and faults.
 
         The `groups` are closed one after another. Raises ComputerError if no broker is installed or a process fails.
         """
-        why = run_blocking(lambda: self._play(groups, begin, progress))
-        return max([merger.close() for merger in self._mergers]), why
+        end_reason = run_blocking(lambda: self._execute(groups, begin, progress))
+        return max([merger.close() for merger in self._mergers]), end_reason
 
-    async def _play(
+    async def _execute(
         self, groups: Sequence[Sequence[Remote]], begin: Callable[[], None], progress: ReportProgress | None
     ) -> str:
         remotes = [remote for group in groups for remote in group]
-        self._plan(progress)
+        self._prepare(progress)
         self._flush_periodically(0)
         begin()
+
         try:
             async with AsyncExitStack() as cleanup:
                 await self._set_up(cleanup, remotes)
                 self.clock = RunClock.starting_now(self.speed)
                 for remote in remotes:
                     remote.start()
-                why = await self._until_over()
-                async with asyncio.timeout(_CLOSING_S):
+                end_reason = await self._run_until_end()
+                async with asyncio.timeout(_SHUTDOWN_TIMEOUT_S):
                     for group in groups:
                         await asyncio.gather(*(remote.close() for remote in group))
         except asyncio.CancelledError:
             return "interrupted"  # during set-up, or a second time during shutdown
-        return why
+        return end_reason
 
     async def _set_up(self, cleanup: AsyncExitStack, remotes: Sequence[Remote]) -> None:
         folder = Path(mkdtemp(prefix="ipchain-run-"))
@@ -108,7 +112,7 @@ class ProcessRun(RealTimeRun):
             await remote.set_up(cleanup, layout, forks)
         cleanup.push_async_callback(self._cancel_tasks)
         cleanup.callback(self.schedule.close)
-        await self._or_failure([self.spawn(remote.fork()) for remote in remotes])
+        await self._wait_unless_failed([self.spawn(remote.fork()) for remote in remotes])
 
     def _flush_periodically(self, now: Micros) -> None:
         for merger in self._mergers:
@@ -121,21 +125,21 @@ class ProcessRun(RealTimeRun):
         """Run a background task. If it fails, the run fails."""
         task = asyncio.get_running_loop().create_task(work)
         self._tasks.add(task)
-        task.add_done_callback(self._done)
+        task.add_done_callback(self._on_task_done)
         return task
 
-    def _done(self, task: asyncio.Task[None]) -> None:
+    def _on_task_done(self, task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)
         error = None if task.cancelled() else task.exception()
         if error is not None:
             self.fail(error)
 
-    async def _or_failure(self, tasks: Sequence[asyncio.Task[None]]) -> None:
+    async def _wait_unless_failed(self, tasks: Sequence[asyncio.Task[None]]) -> None:
         """Wait for these tasks, but raise at once if the run fails meanwhile."""
         for task in tasks:
-            await asyncio.wait((task, asyncio.ensure_future(self._over)), return_when=asyncio.FIRST_COMPLETED)
-            if self._over.done():
-                await self._over
+            await asyncio.wait((task, asyncio.ensure_future(self._end_reason)), return_when=asyncio.FIRST_COMPLETED)
+            if self._end_reason.done():
+                await self._end_reason
 
     async def _cancel_tasks(self) -> None:
         tasks = tuple(self._tasks)

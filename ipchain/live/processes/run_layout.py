@@ -1,4 +1,7 @@
-"""Requests to the fork server, one JSON line each: a `RunLayout`, then any number of requests for processes."""
+"""The files of a multi-process run, and the requests to its fork server.
+
+The server reads one JSON line each: a `RunLayout`, then any number of requests for processes.
+"""
 
 from pathlib import Path
 from typing import Final
@@ -15,7 +18,7 @@ from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 
 PLUGIN_FAILED: Final = 2
-"""The exit code of an office whose plugin made a mistake. The last line of its log says which."""
+"""The exit code of an office whose plugin failed. The last line of its log gives the error."""
 
 
 class RunLayout(Struct, frozen=True):
@@ -37,10 +40,10 @@ class RunLayout(Struct, frozen=True):
     def of(
         cls, scenario: Scenario, network: str, folder: Path, *, secured: bool = False, recordings: Path | None = None
     ) -> "RunLayout":
-        """The layout of one run."""
-        written = None if recordings is None else str(recordings.absolute())
+        """Build the layout of one run."""
+        recordings_path = None if recordings is None else str(recordings.absolute())
         code = tuple(file for plugin in scenario.plugins if plugin.is_allowed for file in plugin.to_allow)
-        return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written, code)
+        return cls(scenario.name, self_contained(scenario), network, str(folder), secured, recordings_path, code)
 
     def scenario(self) -> Scenario:
         """Parse the scenario."""
@@ -49,19 +52,19 @@ class RunLayout(Struct, frozen=True):
         )
 
     def of_ledger(self, name: str) -> "RunLayout":
-        """The layout of one ledger: each of several has a subfolder."""
+        """Return the layout of one ledger. If there are several, each has a subfolder."""
         return replace(self, folder=str(Path(self.folder, f"ledger-{name}"))) if name else self
 
     def socket_of(self, relayer: "RelayerRequest") -> Path:
-        """Where the run listens for the process of a relayer."""
+        """Return the socket on which the run listens for the process of a relayer."""
         return Path(self.folder, f"relayer-{relayer.link}-{relayer.number}", "socket")
 
     def relayer_log_of(self, relayer: "RelayerRequest") -> Path:
-        """The log file of a relayer."""
+        """Return the log file of a relayer."""
         return self.socket_of(relayer).with_name("log")
 
     def data_of(self, office: OfficeId) -> Path:
-        """Where an office keeps its data."""
+        """Return the data folder of an office."""
         return Path(self.folder, office, "data")
 
     @property
@@ -70,15 +73,15 @@ class RunLayout(Struct, frozen=True):
         return Path(self.folder, "broker")
 
     def credentials_of(self, office: OfficeId) -> Credentials | None:
-        """An office's TLS credentials; None if the broker is not secured."""
+        """Return an office's TLS credentials; None if the broker is not secured."""
         return credentials_of(self.broker, office) if self.is_secured else None
 
     def missed_events_of(self, office: OfficeId) -> Path:
-        """The file in which a new process leaves the events that its predecessor may not have reported."""
+        """Return the file in which a new process leaves the events that its predecessor may not have reported."""
         return Path(self.folder, office, "missed-events")
 
     def log_of(self, office: OfficeId) -> Path:
-        """The log file of an office."""
+        """Return the log file of an office."""
         return Path(self.folder, office, "log")
 
 

@@ -77,7 +77,7 @@ class ProcessWorld:
     a certificate for each office and topics bound to it. If `recordings` names a folder, the inputs of each office are
     recorded there for a replay.
 
-    Several ledgers have a `shared` run, which plays them, and one `calendar`.
+    The worlds of several ledgers have one `shared` run and one `calendar`.
     """
 
     fault_injector = None
@@ -101,9 +101,9 @@ class ProcessWorld:
         self._offices = topology.offices
         # Ideal signatures cannot be verified across processes.
         self._signers, self.verifier = signers_and_verifier(scenario, "ed25519")
-        shown = watchers(self.verifier) if callable(watchers) else watchers
+        trace_watchers = watchers(self.verifier) if callable(watchers) else watchers
         self.driver = ScenarioDriver(self, topology, calendar)
-        self.trace = Trace(shown, keep_messages=keep_messages)
+        self.trace = Trace(trace_watchers, keep_messages=keep_messages)
         self._run = shared or ProcessRun(scenario, speed, secured=secured, recordings=recordings)
         self._spawn = self._run.spawn
         self._lateness = self._run.meter
@@ -119,11 +119,14 @@ class ProcessWorld:
         return self._lateness.lateness
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """The blocks on each office's disk at the end, with their proofs."""
+        """Return the blocks on each office's disk at the end, with their proofs."""
         return self._ledgers
 
     def copies(self) -> Mapping[OfficeId, FetchedCopy]:
-        """What the offices that were up at the end said of the rights that steps registered; only among ledgers."""
+        """Return the final views of each office that was up at the end.
+
+        They cover the rights that steps registered, and are filled only in a run of several ledgers.
+        """
         return {office: remote.copy for office, remote in self.remotes.items() if remote.copy is not None}
 
     def listen(self, listeners: Listeners) -> None:
@@ -133,11 +136,11 @@ class ProcessWorld:
     # ---- one run ---------------------------------------------------------------------------------
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. An interrupt ends the run early, and the trace says so.
+        """Run the whole scenario. An interrupt ends the run early, and the trace says so.
 
         Raises ComputerError if no broker is installed or an office process fails.
         """
-        self.end(*self._run.play(((self,),), self.begin, progress))
+        self.end(*self._run.execute(((self,),), self.begin, progress))
 
     def begin(self) -> None:
         """Schedule the steps and faults."""
@@ -166,8 +169,9 @@ class ProcessWorld:
             was_late=self._lateness.note,
             on_frame=self._on_frame,
         )
+
         self._proxies: list[BrokerProxy] = []
-        self._has_broker_since = 0.0
+        self._broker_restarted_at = 0.0
         for office in self._offices:
             proxy = self.emulator.receivers[office] = BrokerProxy(office, endpoint_of(broker, office), self.emulator)
             cleanup.push_async_callback(proxy.close)
@@ -179,7 +183,7 @@ class ProcessWorld:
                 proxy,
                 now=self._run.now,
                 record=self.merger.add,
-                failed=self._office_failed,
+                failed=self._on_office_failure,
                 ledger=self.scenario.ledger,
             )
 
@@ -199,13 +203,13 @@ class ProcessWorld:
 
     async def _restart(self, due: Micros, office: OfficeId) -> None:
         """Start the waiting process and note how late that was."""
-        was_frozen = not self.remotes[office].unpaused.is_set()
+        was_paused = not self.remotes[office].unpaused.is_set()
         await self.remotes[office].begin(self._run.clock)
-        if not was_frozen:
+        if not was_paused:
             self._lateness.note(due, self._run.now())
 
     def _ping_periodically(self, now: Micros) -> None:
-        """Count a slow answer as lateness: that office lacks processor time."""
+        """Ping every office. A slow response counts as lateness, because that office lacks processor time."""
         if now:
             for remote in self.remotes.values():
                 if remote.unanswered_since is not None:
@@ -228,24 +232,24 @@ class ProcessWorld:
         self._run.at(moment, action)
 
     def is_up(self, office: OfficeId) -> bool:
-        """False between a crash and the restart."""
+        """Return False between a crash and the restart."""
         return self.remotes[office].status is not None
 
     def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
-        """The link between two offices as it is now."""
+        """Return the current state of the link between two offices."""
         return self._network.link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
-        """True between a pause and its end."""
+        """Return whether the office is paused."""
         return not self.remotes[office].unpaused.is_set()
 
     def is_free(self, office: OfficeId) -> bool:
-        """True if the office is up and not paused."""
+        """Return whether the office is up and not paused."""
         remote = self.remotes[office]
         return remote.status is not None and remote.unpaused.is_set()
 
     def knows(self, office: OfficeId, reference: str) -> bool:
-        """True if the office acknowledged a request with this reference as durable."""
+        """Return whether the office acknowledged a request with this reference as durable."""
         return reference in self.remotes[office].known
 
     def submit(
@@ -258,30 +262,33 @@ class ProcessWorld:
         on_accepted: OnAccepted,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable. A paused office dates it when it resumes."""
-        remote, clock = self.remotes[office], self._run.clock
+        remote = self.remotes[office]
+        clock = self._run.clock
 
-        async def file() -> None:
+        async def send_request() -> None:
             await remote.unpaused.wait()
             control = await remote.control()
             try:
-                said = await control.hand_in(legal_date(clock.now()), reference, request)
+                response = await control.hand_in(legal_date(clock.now()), reference, request)
             except OfficeGone:
                 return  # the client resubmits after the restart
             except RequestRefused:
                 on_accepted(clock.now(), False)
                 return
-            if said.is_in:
+            if response.is_in:
                 remote.known.add(reference)
-            on_accepted(clock.now(), said.is_in)
+            on_accepted(clock.now(), response.is_in)
 
-        self._spawn(file())
+        self._spawn(send_request())
 
     def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """The run's copy of the office's key ring. Changes of it reach the process."""
+        """Return the run's copy of the office's key ring. Changes to it are sent to the process."""
         remote = self.remotes[office]
         if role not in remote.rings:
-            first = self._signers[office]
-            remote.rings[role] = MirroredRing(self.scenario, first, role, lambda: self._spawn(remote.send_keys(role)))
+            first_signer = self._signers[office]
+            remote.rings[role] = MirroredRing(
+                self.scenario, first_signer, role, lambda: self._spawn(remote.send_keys(role))
+            )
         return remote.rings[role]
 
     def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
@@ -294,22 +301,24 @@ class ProcessWorld:
         self._spawn(deliver())
 
     def upgrade(self, now: Micros, office: OfficeId, version: int, done: Action) -> None:
-        """Let the office read the schemas up to this one. If it has stopped for a schema, it is ended first."""
+        """Let the office read schemas up to this version. An office that has halted at a schema is stopped first."""
 
-        async def put() -> None:
+        async def send_upgrade() -> None:
             if await self.remotes[office].upgrade(version):
                 done(now)
             else:
-                self.crash(then := self._run.now(), office)
-                done(then)
+                crashed_at = self._run.now()
+                self.crash(crashed_at, office)
+                done(crashed_at)
 
-        self._spawn(put())
+        self._spawn(send_upgrade())
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
         """Send a query over the office's control socket."""
-        remote, clock = self.remotes[office], self._run.clock
+        remote = self.remotes[office]
+        clock = self._run.clock
 
-        async def put() -> None:
+        async def query() -> None:
             try:
                 reply = await (await remote.control()).ask(question)
             except (OfficeGone, RequestRefused):
@@ -317,39 +326,39 @@ class ProcessWorld:
             else:
                 answered(clock.now(), reply)
 
-        self._spawn(put())
+        self._spawn(query())
 
     # ---- FaultTarget -----------------------------------------------------------------------------
 
     def status(self, office: OfficeId) -> CoreStatus | None:
-        """The last reported status of the office's core; None while it is down."""
+        """Return the last reported status of the office's core; None while it is down."""
         return self.remotes[office].status
 
     def crash(self, now: Micros, office: OfficeId) -> None:
-        """Kill its process."""
+        """Kill the office's process."""
         self.remotes[office].kill(now)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
-        """Start its next process."""
+        """Start the office's next process."""
         self._spawn(self._restart(now, office))
 
     def pause(self, now: Micros, office: OfficeId) -> None:
-        """Pause its process."""
+        """Pause the office's process."""
         self.remotes[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
-        """Resume its process."""
+        """Resume the office's process."""
         # Waiting inputs are in socket buffers and cannot be counted.
         self.record(now, OfficeResumed(office, 0))
         self.remotes[office].resume()
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
-        """Forbid its process to write to files."""
+        """Forbid the office's process to write to files."""
         self.remotes[office].fill_disk()
 
     def make_room(self, _now: Micros, office: OfficeId) -> None:
-        """Allow writes again."""
+        """Allow writes again after `fill_disk`."""
         self.remotes[office].make_room()
 
     def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
@@ -378,14 +387,14 @@ class ProcessWorld:
         await asyncio.to_thread(self._broker.start)
         for proxy in self._proxies:
             await proxy.open()
-        self._has_broker_since = asyncio.get_running_loop().time()
+        self._broker_restarted_at = asyncio.get_running_loop().time()
 
-    def _office_failed(self, error: ProcessFailed) -> None:
+    def _on_office_failure(self, error: ProcessFailed) -> None:
         """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
-        if error.mistake or (self._broker.runs and error.spawned_at > self._has_broker_since):
+        if error.mistake or (self._broker.runs and error.spawned_at > self._broker_restarted_at):
             self._run.fail(error.mistake or error)
 
-    # ---- how it ends -----------------------------------------------------------------------------
+    # ---- shutdown --------------------------------------------------------------------------------
 
     async def close(self) -> None:
         """Fetch the final state of the running offices, kill all processes, and read their stores."""
@@ -393,30 +402,32 @@ class ProcessWorld:
         now = self._run.now()
         today = self.driver.calendar.legal_date(now)
         self.driver.close(now)
+
         steps = self.scenario.whole.steps if self.scenario.ledger else ()
         rights = [step.act.right for step in steps if isinstance(step.act, Register)]
-        shown = await asyncio.gather(*(remote.show_end(today, rights) for remote in remotes))
+        events_by_office = await asyncio.gather(*(remote.show_end(today, rights) for remote in remotes))
         self.emulator.close()
-        end = self._run.now()
+        ended_at = self._run.now()
         await asyncio.gather(*(remote.end() for remote in remotes))
-        events = [event for one in shown for event in one]
+
+        events = [event for office_events in events_by_office for event in office_events]
         for remote in remotes:
             records = records_in(remote.data)
             self._ledgers[remote.office] = blocks_of(records)
             count_store(self.trace.stored, remote.office, records, now)
             if remote.status is None:
-                down = OfficeAtEnd(remote.office, None, records)
-                record_end_state(end, today, [down], (), lambda _now, event: events.append(event))
-        for event in sorted(events, key=_place_at_end):
-            self.merger.add(end, event)
+                stopped_office = OfficeAtEnd(remote.office, None, records)
+                record_end_state(ended_at, today, [stopped_office], (), lambda _now, event: events.append(event))
+        for event in sorted(events, key=_sort_key_at_end):
+            self.merger.add(ended_at, event)
 
 
-def _place_at_end(event: Event) -> tuple[int, str]:
-    """The order of `record_end_state`: ledgers, then rights, then each office's legal effects."""
+def _sort_key_at_end(event: Event) -> tuple[int, str]:
+    """Order final events as `record_end_state` does: ledgers, then rights, then each office's legal effects."""
     if isinstance(event, LedgerShown):
         return 0, event.office
     if isinstance(event, RegisterShown | ItemsShown):
         return 1, event.right
-    of_registers = LifeShown | RankShown | LastDayShown | DutyShown | EffectShown | ContentsTried | DepositShown
-    assert isinstance(event, of_registers), event
+    register_events = LifeShown | RankShown | LastDayShown | DutyShown | EffectShown | ContentsTried | DepositShown
+    assert isinstance(event, register_events), event
     return 2, event.office
