@@ -1,10 +1,10 @@
 """Exact binomial confidence bounds (Clopper and Pearson 1934, Biometrika 26, pages 404 to 413).
 
-They show how weak a count is: 0 of 30 runs leaves room for 9.5 %. The bounds are never too narrow. The bisection
-compares integers, and rounds each bound outwards to a multiple of 2**-32.
+They show how little a count proves: an event seen in 0 of 30 runs may still have a probability of 9.5 %. The bounds are
+conservative. The bisection compares integers, and rounds each bound outwards to a multiple of 2**-32.
 
 Cost grows with the square of the runs and with the rarer outcome: on one core 0.3 s for 0 of 10,000, and 0.4 s for
-1,000 of 2,000. Do not add up the counts of cells that share their seeds.
+1,000 of 2,000. Do not add up the counts of comparison cells that share their seeds.
 """
 
 from collections.abc import Callable
@@ -24,13 +24,13 @@ _BITS = 32
 
 @dataclass(frozen=True, slots=True)
 class Count:
-    """How many of the runs it happened in; 0 <= happened <= runs."""
+    """An event `happened` in this many of the `runs`; 0 <= happened <= runs."""
 
     happened: int
     runs: int
 
     def __post_init__(self) -> None:
-        """Raise InvariantViolation for a count that cannot be."""
+        """Raise InvariantViolation for an impossible count."""
         invariant(0 <= self.happened <= self.runs, "count-within-runs", happened=self.happened, runs=self.runs)
 
 
@@ -46,89 +46,101 @@ class Bounds:
 
 
 def bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFIDENCE) -> Bounds | None:
-    """Exact bounds of the share behind a count; None when there were no runs. 0 < confidence < 1.
+    """Compute exact bounds of the proportion behind a count; None if there were no runs. 0 < confidence < 1.
 
-    "at most" has the low bound 0, "at least" the high bound 1. "both" spends half of the risk on each side also when
-    nothing or everything was seen, so 0 of 30 gives at most 11.6 % there, and 9.5 % one-sided.
+    "at most" has the low bound 0, "at least" the high bound 1. "both" gives each side half of the error probability,
+    even if the event happened never or always. So 0 of 30 gives at most 11.6 % two-sided, and 9.5 % one-sided.
     """
     invariant(0 < confidence < 1, "confidence-in-range", confidence=confidence)
     if not count.runs:
         return None
-    risk = (1 - confidence) / 2 if sides == "both" else 1 - confidence
-    low = Fraction(0) if sides == "at most" else _lower(count, risk)
-    # At least k of n is at most n - k of the opposite.
-    high = Fraction(1) if sides == "at least" else 1 - _lower(Count(count.runs - count.happened, count.runs), risk)
+
+    alpha = (1 - confidence) / 2 if sides == "both" else 1 - confidence
+    low = Fraction(0) if sides == "at most" else _compute_lower_bound(count, alpha)
+    # The upper bound for k of n is 1 minus the lower bound for n - k of n.
+    complement = Count(count.runs - count.happened, count.runs)
+    high = Fraction(1) if sides == "at least" else 1 - _compute_lower_bound(complement, alpha)
     return Bounds(count, low, high, sides, confidence)
 
 
 def at_least(happened: int, runs: int, share: Fraction) -> Fraction:
-    """The exact binomial probability of at least this count, with probability `share` per run."""
-    yes, whole = share.numerator, share.denominator
-    return Fraction(_ways_at_least(happened, runs, yes, whole - yes), whole**runs)
+    """Compute the exact binomial probability of at least this count, with probability `share` per run."""
+    success_weight = share.numerator
+    failure_weight = share.denominator - share.numerator
+    return Fraction(_sum_upper_tail(happened, runs, success_weight, failure_weight), share.denominator**runs)
 
 
-def _lower(count: Count, risk: Fraction) -> Fraction:
-    """The greatest multiple of 2**-32 at which so many or more happen with a chance of `risk` at most."""
+def _compute_lower_bound(count: Count, alpha: Fraction) -> Fraction:
+    """Find the greatest multiple of 2**-32 at which this count or more has a probability of at most `alpha`."""
     if not count.happened:
         return Fraction(0)
 
-    def too_high(yes: int, bits: int) -> bool:
-        ways = _ways_at_least(count.happened, count.runs, yes, (1 << bits) - yes)
-        return ways * risk.denominator > risk.numerator << (bits * count.runs)
+    def is_too_high(numerator: int, bits: int) -> bool:
+        tail = _sum_upper_tail(count.happened, count.runs, numerator, (1 << bits) - numerator)
+        return tail * alpha.denominator > alpha.numerator << (bits * count.runs)
 
-    return _last_before(too_high)
+    return _bisect(is_too_high)
 
 
-def _last_before(too_high: Callable[[int, int], bool]) -> Fraction:
-    """The greatest multiple of 2**-32 that is not too high, one binary digit after the other."""
-    found = 0
+def _bisect(is_too_high: Callable[[int, int], bool]) -> Fraction:
+    """Find the greatest multiple of 2**-32 that is not too high, one binary digit at a time."""
+    numerator = 0
     for bits in range(1, _BITS + 1):
-        found = 2 * found + 1
-        if too_high(found, bits):
-            found -= 1
-    return Fraction(found, 1 << _BITS)
+        numerator = 2 * numerator + 1
+        if is_too_high(numerator, bits):
+            numerator -= 1
+    return Fraction(numerator, 1 << _BITS)
 
 
-def _ways_at_least(happened: int, runs: int, yes: int, no: int) -> int:
-    """Sum of C(runs, i) yes**i no**(runs - i) for i >= happened, by the shorter of the two sums."""
+def _sum_upper_tail(happened: int, runs: int, p: int, q: int) -> int:
+    """Sum C(runs, i) p**i q**(runs - i) for i >= happened, using the shorter of the two tails."""
     if runs - happened < happened:
-        return _ways_up_to(runs - happened, runs, no, yes)
-    all_ways: int = (yes + no) ** runs
-    return all_ways - _ways_up_to(happened - 1, runs, yes, no)
+        return _sum_lower_tail(runs - happened, runs, q, p)
+    total: int = (p + q) ** runs
+    return total - _sum_lower_tail(happened - 1, runs, p, q)
 
 
-def _ways_up_to(most: int, runs: int, yes: int, no: int) -> int:
-    """Sum of C(runs, i) yes**i no**(runs - i) for i <= most; 0 when `most` is below 0."""
-    if most < 0:
+def _sum_lower_tail(max_count: int, runs: int, p: int, q: int) -> int:
+    """Sum C(runs, i) p**i q**(runs - i) for i <= max_count; 0 if `max_count` is negative."""
+    if max_count < 0:
         return 0
     total = 0
     term = 1
-    for i in range(most + 1):
-        total = total * no + term
-        term = term * yes * (runs - i) // (i + 1)
-    rest: int = no ** (runs - most)
-    return total * rest
+    for i in range(max_count + 1):
+        total = total * q + term
+        term = term * p * (runs - i) // (i + 1)
+    common_factor: int = q ** (runs - max_count)
+    return total * common_factor
 
 
-def sentence(found: Bounds) -> str:
-    """The count and its bound in words: "0 of 30: at most 9.5 %". Says nothing of the confidence."""
-    said = f"{found.count.happened} of {found.count.runs}"
-    if found.sides == "both":
-        return f"{said}: {per_cent(found.low)} to {per_cent(found.high)}"
-    return f"{said}: {found.sides} {per_cent(found.high if found.sides == 'at most' else found.low)}"
+def sentence(interval: Bounds) -> str:
+    """Describe the count and its bound, as in "0 of 30: at most 9.5 %". The confidence level is not mentioned."""
+    count_text = f"{interval.count.happened} of {interval.count.runs}"
+    if interval.sides == "both":
+        return f"{count_text}: {per_cent(interval.low)} to {per_cent(interval.high)}"
+    bound = interval.high if interval.sides == "at most" else interval.low
+    return f"{count_text}: {interval.sides} {per_cent(bound)}"
 
 
 def per_cent(share: Fraction) -> str:
-    """A share of 1 as a percentage, half up: one decimal from 1 % on, below that two digits that count.
+    """Format a share as a percentage, rounded half up: one decimal from 1 % on, two significant digits below that.
 
-    So a small bound above zero is never shown as 0. 100 % is said of everything only.
+    So a small positive bound never appears as 0. Likewise, decimals are added so that only 1 appears as 100 %.
     """
     if share in {0, 1}:
         return f"{int(share) * 100} %"
+
     decimals = 1
     while share * 100 * 10**decimals < 10:
         decimals += 1
-    while (shown := (share * 100 * 10**decimals + Fraction(1, 2)) // 1) == 100 * 10**decimals:
+    while _round_percent(share, decimals) == 100 * 10**decimals:
         decimals += 1
-    digits = str(shown).rjust(decimals + 1, "0")
+
+    digits = str(_round_percent(share, decimals)).rjust(decimals + 1, "0")
     return f"{digits[:-decimals]}.{digits[-decimals:]} %"
+
+
+def _round_percent(share: Fraction, decimals: int) -> int:
+    """Round the percentage half up, and return it in units of its last decimal place."""
+    rounded: int = (share * 100 * 10**decimals + Fraction(1, 2)) // 1
+    return rounded

@@ -33,20 +33,20 @@ FEWEST_RUNS: Final = 3
 """With fewer runs the jackknife cannot estimate skewness, so no interval is given."""
 
 MOST_RUNS: Final = 65_536
-"""One 16-bit number of a stream picks one run."""
+"""Each run is picked by one 16-bit number of a random stream."""
 
 TARGET: Final = Fraction(5, 100)
-"""The relative half-width that `more_runs` aims at unless told otherwise."""
+"""The default relative half-width that `Precision.more_runs` aims at."""
 
-_AT_ONCE = 256
-_WORDS = 1 << 16
+_RESAMPLES_PER_BATCH = 256
+_WORD_RANGE = 1 << 16
 
 
 @dataclass(frozen=True, slots=True)
 class Statistic:
-    """What is estimated. `score` orders samples of one size as the statistic does, in whole numbers.
+    """A statistic to estimate. `score` is an integer that orders samples of equal size as the statistic does.
 
-    `per_value`: the score is the statistic times the size of the sample.
+    If `per_value` is set, the score is the statistic times the sample size.
     """
 
     name: str
@@ -54,20 +54,20 @@ class Statistic:
     per_value: bool
 
 
-def _middle(values: Sequence[int]) -> int:
-    """The median by nearest rank, as in `statistics.median`."""
+def _find_median(values: Sequence[int]) -> int:
+    """Find the median by nearest rank, as `ipchain.metrics.statistics.median` does."""
     return sorted(values)[(len(values) - 1) // 2]
 
 
 MEAN: Final = Statistic("mean", sum, per_value=True)
-MEDIAN: Final = Statistic("median", _middle, per_value=False)
+MEDIAN: Final = Statistic("median", _find_median, per_value=False)
 
 
 @dataclass(frozen=True, slots=True)
 class Interval:
-    """From `low` to `high`, both included, in the unit of the metric.
+    """A confidence interval from `low` to `high`, both included, in the unit of the metric.
 
-    Made by a method that covers the true value in about `confidence` of all experiments.
+    Its `method` covers the true value in about `confidence` of all experiments.
     """
 
     low: Fraction
@@ -80,7 +80,7 @@ class Interval:
 
 @dataclass(frozen=True, slots=True)
 class Estimate:
-    """A statistic of one cell's runs; `value` is None without runs."""
+    """A statistic over the runs of one comparison cell; `value` is None without runs."""
 
     statistic: str
     samples: int
@@ -98,16 +98,16 @@ def estimate(
     confidence: Fraction = CONFIDENCE,
     resamples: int = RESAMPLES,
 ) -> Estimate:
-    """The statistic of these runs, one number each, with its interval. 0 < confidence < 1, resamples >= 1.
+    """Estimate the statistic and its interval from one value per run. 0 < confidence < 1, resamples >= 1.
 
-    `widened` makes up for few runs (`plain_levels`): thirty runs then cover what is promised (docs/decisions.md, 10).
-    No interval for fewer than three runs, runs that all say the same, or an estimate that a method cannot place
-    among its resamples. Raises InvariantViolation for more than 65,536 runs.
+    `widened` corrects for small samples (`plain_levels`), so that thirty runs reach the nominal coverage
+    (docs/decisions.md, 10). There is no interval for fewer than three runs, for runs with equal values, or for an
+    estimate that the method cannot place among its resamples. Raises InvariantViolation for more than 65,536 runs.
     """
-    _check(len(values), confidence, resamples)
-    whole, unit = scaled(values)
-    scores = resampled(whole, stream, statistic, resamples) if _varies(whole) else ()
-    return _estimate(whole, unit, statistic, scores, method, widened=widened, confidence=confidence)
+    _check_arguments(len(values), confidence, resamples)
+    integers, scale = scaled(values)
+    scores = resampled(integers, stream, statistic, resamples) if _can_resample(integers) else ()
+    return _build_estimate(integers, scale, statistic, scores, method, widened=widened, confidence=confidence)
 
 
 def estimates(
@@ -119,38 +119,40 @@ def estimates(
     confidence: Fraction = CONFIDENCE,
     resamples: int = RESAMPLES,
 ) -> tuple[Estimate, ...]:
-    """The means of several figures of the same runs, each as `estimate` gives it with a fresh stream of this name.
+    """Estimate the means of several metrics of the same runs.
 
-    All samples have one size. Raises InvariantViolation where they do not, and as `estimate` does.
+    Each result equals that of `estimate` with a fresh stream of this name. Raises InvariantViolation if the samples
+    differ in size, and where `estimate` does.
     """
     sizes = {len(values) for values in samples}
     invariant(len(sizes) <= 1, "samples-of-the-same-runs", sizes=sorted(sizes))
     for size in sizes:
-        _check(size, confidence, resamples)
-    exactly = [scaled(values) for values in samples]
-    varying = [whole for whole, _ in exactly if _varies(whole)]
-    scores = _resampled_together(varying, stream, resamples) if varying else iter(())
-    return tuple(
-        _estimate(
-            whole, unit, MEAN, next(scores) if _varies(whole) else (), method, widened=widened, confidence=confidence
-        )
-        for whole, unit in exactly
-    )
+        _check_arguments(size, confidence, resamples)
+
+    scaled_samples = [scaled(values) for values in samples]
+    varying = [integers for integers, _ in scaled_samples if _can_resample(integers)]
+    score_lists = _resample_together(varying, stream, resamples) if varying else iter(())
+
+    means = []
+    for integers, scale in scaled_samples:
+        scores = next(score_lists) if _can_resample(integers) else ()
+        means.append(_build_estimate(integers, scale, MEAN, scores, method, widened=widened, confidence=confidence))
+    return tuple(means)
 
 
-def _check(size: int, confidence: Fraction, resamples: int) -> None:
+def _check_arguments(size: int, confidence: Fraction, resamples: int) -> None:
     invariant(0 < confidence < 1, "confidence-in-range", confidence=confidence)
     invariant(resamples >= 1 and size <= MOST_RUNS, "can-resample", resamples=resamples, runs=size)
 
 
-def _varies(whole: Sequence[int]) -> bool:
-    """True for runs that an interval can be made of."""
-    return len(whole) >= FEWEST_RUNS and len(set(whole)) > 1
+def _can_resample(values: Sequence[int]) -> bool:
+    """Return whether there are enough runs for an interval, and their values differ."""
+    return len(values) >= FEWEST_RUNS and len(set(values)) > 1
 
 
-def _estimate(
-    whole: Sequence[int],
-    unit: int,
+def _build_estimate(
+    values: Sequence[int],
+    scale: int,
     statistic: Statistic,
     scores: Sequence[int],
     method: Method,
@@ -158,17 +160,18 @@ def _estimate(
     widened: bool,
     confidence: Fraction,
 ) -> Estimate:
-    """The statistic and its interval, from the scores of the resamples. Values are scaled by `unit`."""
-    size = len(whole)
+    """Build the estimate from the scores of the resamples. The values have been multiplied by `scale`."""
+    size = len(values)
     if not size:
         return Estimate(statistic.name, 0, None, NoAnswer(Why.TOO_FEW, 0))
-    divisor = unit * size if statistic.per_value else unit
-    value = Fraction(statistic.score(whole), divisor)
-    if not _varies(whole):
-        why = Why.TOO_FEW if size < FEWEST_RUNS else Why.ALL_EQUAL
-        return Estimate(statistic.name, size, value, NoAnswer(why, size))
-    plain = plain_levels(confidence, size if widened else None)
-    levels = plain if method == "percentile" else bca_levels(whole, scores, statistic, plain)
+    divisor = scale * size if statistic.per_value else scale
+    value = Fraction(statistic.score(values), divisor)
+    if not _can_resample(values):
+        reason = Why.TOO_FEW if size < FEWEST_RUNS else Why.ALL_EQUAL
+        return Estimate(statistic.name, size, value, NoAnswer(reason, size))
+
+    percentile_levels = plain_levels(confidence, size if widened else None)
+    levels = percentile_levels if method == "percentile" else bca_levels(values, scores, statistic, percentile_levels)
     if isinstance(levels, Why):
         return Estimate(statistic.name, size, value, NoAnswer(levels, size))
     low, high = (Fraction(score, divisor) for score in cut(scores, levels))
@@ -176,64 +179,70 @@ def _estimate(
 
 
 def resampled(values: Sequence[int], stream: RandomStream, statistic: Statistic, resamples: int) -> list[int]:
-    """The scores of so many resamples, in ascending order."""
-    return sorted(map(statistic.score, _resamples(values, stream, resamples)))
+    """Return the scores of this many resamples, in ascending order."""
+    return sorted(map(statistic.score, _draw_resamples(values, stream, resamples)))
 
 
-def _resamples(values: Sequence[int], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
+def _draw_resamples(values: Sequence[int], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
     """Draw resamples of the same size, uniformly and with replacement."""
     size = len(values)
     # Reject the highest numbers to avoid modulo bias.
-    fair = _WORDS - _WORDS % size
+    unbiased_limit = _WORD_RANGE - _WORD_RANGE % size
     drawn: list[int] = []
-    made = 0
-    while made < resamples:
-        wanted = min(_AT_ONCE, resamples - made) * size - len(drawn)
-        drawn += [values[word % size] for word in stream.take16(wanted) if word < fair]
-        complete = len(drawn) // size * size
-        yield from (drawn[first : first + size] for first in range(0, complete, size))
-        made += complete // size
-        del drawn[:complete]
+    resample_count = 0
+    while resample_count < resamples:
+        word_count = min(_RESAMPLES_PER_BATCH, resamples - resample_count) * size - len(drawn)
+        drawn += [values[word % size] for word in stream.take16(word_count) if word < unbiased_limit]
+        complete_length = len(drawn) // size * size
+        yield from (drawn[start : start + size] for start in range(0, complete_length, size))
+        resample_count += complete_length // size
+        del drawn[:complete_length]
 
 
-def _resampled_together(samples: Sequence[Sequence[int]], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
-    """For each sample what `resampled` gives for its mean, with the same draws for all of them.
+def _resample_together(samples: Sequence[Sequence[int]], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
+    """Yield for each sample what `resampled` gives for its mean, using the same draws for all of them.
 
-    All figures of a run are written into one long number, side by side with room for their totals. So one addition
-    adds every figure.
+    The values of one run are packed into one long integer, each in a field wide enough for its total. So one addition
+    adds all metrics.
     """
     size = len(samples[0])
-    least = [min(sample) for sample in samples]
-    lengths = [-(-(size * (max(sample) - min(sample))).bit_length() // 8) for sample in samples]
-    runs = [
-        int.from_bytes(
-            b"".join((value - low).to_bytes(length) for value, low, length in zip(figures, least, lengths, strict=True))
-        )
-        for figures in zip(*samples, strict=True)
-    ]
-    row_bytes = sum(lengths)
-    rows = [sum(drawn).to_bytes(row_bytes) for drawn in _resamples(runs, stream, resamples)]
-    for low, length, end in zip(least, lengths, accumulate(lengths), strict=True):
-        totals = map(int.from_bytes, map(itemgetter(slice(end - length, end)), rows))
-        yield sorted(size * low + total for total in totals)
+    minima = [min(sample) for sample in samples]
+    max_totals = [size * (max(sample) - min(sample)) for sample in samples]
+    widths = [(total.bit_length() + 7) // 8 for total in max_totals]  # in bytes
+
+    packed_runs = []
+    for run_values in zip(*samples, strict=True):
+        columns = zip(run_values, minima, widths, strict=True)
+        packed = b"".join((value - minimum).to_bytes(width) for value, minimum, width in columns)
+        packed_runs.append(int.from_bytes(packed))
+
+    row_bytes = sum(widths)
+    rows = [sum(resample).to_bytes(row_bytes) for resample in _draw_resamples(packed_runs, stream, resamples)]
+    for minimum, width, end in zip(minima, widths, accumulate(widths), strict=True):
+        extract_field = itemgetter(slice(end - width, end))
+        totals = map(int.from_bytes, map(extract_field, rows))
+        yield sorted(size * minimum + total for total in totals)
 
 
 def plain_levels(confidence: Fraction, widened_for: int | None = None) -> tuple[float, float]:
-    """The shares of resamples below and up to which the percentile interval reaches: 2.5 % and 97.5 % for 95 %.
+    """Compute the two quantile levels of the percentile interval: 2.5 % and 97.5 % for a confidence of 95 %.
 
-    `widened_for`: the number of runs, when the interval is to make up for how few they are. A resample varies less
+    `widened_for` is the number of runs, if the interval is to be corrected for a small sample. A resample varies less
     than a sample by the root of (n - 1) / n, and the spread itself is only estimated, which Student's t allows for
     (Hesterberg 2015, "What Teachers Should Know About the Bootstrap", American Statistician 69).
     """
-    beside = float((1 - confidence) / 2)
+    tail = float((1 - confidence) / 2)
     if widened_for is not None:
-        freedom = widened_for - 1
-        beside = normal_probability(sqrt(widened_for / freedom) * student_quantile(beside, freedom))
-    return beside, 1.0 - beside
+        degrees_of_freedom = widened_for - 1
+        tail = normal_probability(sqrt(widened_for / degrees_of_freedom) * student_quantile(tail, degrees_of_freedom))
+    return tail, 1.0 - tail
 
 
-def student_quantile(p: float, freedom: int) -> float:
-    """Student's t by the expansion of Fisher and Cornish 1960: at 95 % good to 1 part in 10**4 from 8 degrees on."""
+def student_quantile(p: float, degrees_of_freedom: int) -> float:
+    """Approximate a quantile of Student's t by the expansion of Fisher and Cornish 1960.
+
+    At 95 % it is accurate to 1 part in 10**4 from 8 degrees of freedom on.
+    """
     z = normal_quantile(p)
     square = z * z
     terms = (
@@ -245,63 +254,65 @@ def student_quantile(p: float, freedom: int) -> float:
     )
     total = 0.0
     for term in reversed(terms):
-        total = total / freedom + term
+        total = total / degrees_of_freedom + term
     return total
 
 
 def bca_levels(
-    values: Sequence[int], scores: Sequence[int], statistic: Statistic, plain: tuple[float, float]
+    values: Sequence[int], scores: Sequence[int], statistic: Statistic, percentile_levels: tuple[float, float]
 ) -> tuple[float, float] | Why:
-    """Such shares, bias-corrected and accelerated (Efron 1987); `scores` are those of the resamples, ascending.
+    """Compute the bias-corrected and accelerated levels (Efron 1987), or return why there are none.
 
-    The bias is seen in how many resamples lie below the estimate, of ties one half; the acceleration, which is how
-    fast the error grows with the true value, in the skewness of the jackknife.
+    `scores` are those of the resamples, ascending. The bias follows from the share of resamples below the estimate,
+    with ties counting half. The acceleration is how fast the standard error grows with the true value, and follows
+    from the skewness of the jackknife.
     """
-    own = statistic.score(values)
-    twice_below = bisect_left(scores, own) + bisect_right(scores, own)
+    sample_score = statistic.score(values)
+    twice_below = bisect_left(scores, sample_score) + bisect_right(scores, sample_score)
     if twice_below in {0, 2 * len(scores)}:
         return Why.BEYOND_RESAMPLES
+
     bias = normal_quantile(twice_below / (2 * len(scores)))
-    pace = acceleration(values, statistic)
+    acceleration_factor = acceleration(values, statistic)
     levels = []
-    for level in plain:
+    for level in percentile_levels:
         shifted = bias + normal_quantile(level)
-        if pace * shifted >= 1.0:
+        if acceleration_factor * shifted >= 1.0:
             return Why.TOO_SKEWED
-        levels.append(normal_probability(bias + shifted / (1.0 - pace * shifted)))
+        levels.append(normal_probability(bias + shifted / (1.0 - acceleration_factor * shifted)))
     return levels[0], levels[1]
 
 
 def acceleration(values: Sequence[int], statistic: Statistic) -> float:
-    """One sixth of the skewness of the jackknife: each run's pull on the estimate, found by leaving it out.
+    """Compute one sixth of the skewness of the jackknife, which leaves out each run in turn.
 
-    Exact but for one division and one root. 0 when leaving out one run never changes the estimate.
+    The result is exact but for one division and one root. It is 0 if leaving out a run never changes the estimate.
     """
-    without = [statistic.score([*values[:i], *values[i + 1 :]]) for i in range(len(values))]
+    jackknife_scores = [statistic.score([*values[:i], *values[i + 1 :]]) for i in range(len(values))]
     # Deviations from the mean, scaled by the count to stay integers. The factor cancels below.
-    total = sum(without)
-    pulls = [total - len(without) * score for score in without]
-    squares = sum(pull * pull for pull in pulls)
+    total = sum(jackknife_scores)
+    deviations = [total - len(jackknife_scores) * score for score in jackknife_scores]
+    squares = sum(deviation * deviation for deviation in deviations)
     if not squares:
         return 0.0
-    cubes = sum(pull**3 for pull in pulls)
-    size = sqrt(Fraction(cubes * cubes, squares**3)) / 6.0
-    return size if cubes > 0 else -size
+    cubes = sum(deviation**3 for deviation in deviations)
+    magnitude = sqrt(Fraction(cubes * cubes, squares**3)) / 6.0
+    return magnitude if cubes > 0 else -magnitude
 
 
 def cut(scores: Sequence[int], levels: tuple[float, float]) -> tuple[int, int]:
-    """The resamples at these shares: the k-th from below with k = (B + 1) x share rounded down, and so from above."""
-    ranks = len(scores) + 1
-    low = floor(ranks * levels[0])
-    high = ceil(ranks * levels[1])
-    return scores[min(max(low, 1), len(scores)) - 1], scores[min(max(high, 1), len(scores)) - 1]
+    """Select the scores at these levels. Of B scores the rank is (B + 1) x level, rounded outwards."""
+    count = len(scores)
+    low_rank = min(max(floor((count + 1) * levels[0]), 1), count)
+    high_rank = min(max(ceil((count + 1) * levels[1]), 1), count)
+    return scores[low_rank - 1], scores[high_rank - 1]
 
 
 @dataclass(frozen=True, slots=True)
 class Precision:
-    """How narrow an interval is for its estimate: half its width over the estimate's size, as a share of 1.
+    """The precision of an estimate: half the width of its interval, divided by its absolute value.
 
-    `more_runs` is how many runs beyond these would probably bring it down to `target`; 0 when it is there.
+    `more_runs` is how many further runs would probably bring that down to `target`; 0 if the target is met.
     """
 
     relative_half_width: Fraction
@@ -309,17 +320,17 @@ class Precision:
     more_runs: int
 
 
-def precision(found: Estimate, target: Fraction = TARGET) -> Precision | NoAnswer:
-    """How many more runs reach the target, since the width falls with the root of the number of runs.
+def precision(result: Estimate, target: Fraction = TARGET) -> Precision | NoAnswer:
+    """Forecast how many more runs reach the target, given that the width falls with the root of their number.
 
-    That is a forecast from the spread of the runs at hand, not a promise. No answer without an interval, or
-    when the estimate is zero.
+    The forecast rests on the spread of the runs so far. There is no answer without an interval, or if the estimate is
+    zero.
     """
     invariant(target > 0, "target-above-zero", target=target)
-    if isinstance(found.interval, NoAnswer):
-        return found.interval
-    if not found.value:
-        return NoAnswer(Why.AROUND_ZERO, found.samples)
-    relative = (found.interval.high - found.interval.low) / 2 / abs(found.value)
-    needed = ceil(found.samples * (relative / target) ** 2)
-    return Precision(relative, target, max(0, needed - found.samples))
+    if isinstance(result.interval, NoAnswer):
+        return result.interval
+    if not result.value:
+        return NoAnswer(Why.AROUND_ZERO, result.samples)
+    relative_half_width = (result.interval.high - result.interval.low) / 2 / abs(result.value)
+    runs_needed = ceil(result.samples * (relative_half_width / target) ** 2)
+    return Precision(relative_half_width, target, max(0, runs_needed - result.samples))

@@ -1,4 +1,4 @@
-"""Concentration of a run: which offices proposed its blocks, and how long each led.
+"""Measures the concentration of power in a run: which offices proposed its blocks, and how long each was leader.
 
 Shares are exact, and `ipchain.governance.concentration` measures their inequality. An office that never led or proposed
 counts with a share of zero.
@@ -26,11 +26,11 @@ from ipchain.trace import BlockCommitted, Event
 
 
 class Held(Struct, frozen=True):
-    """How much of something each holder has, in the order given, and how unevenly.
+    """The amount that each holder has, in the order given, and measures of how unequal the amounts are.
 
-    `nakamoto_half` and `nakamoto_third` are the fewest holders with more than 1/2 and 1/3 of all. `gini` lies from
-    0 to (n - 1) / n, `hhi` from 10,000 / n to 10,000, `effective_number` from 1 to n. `entropy_bits` and `evenness`
-    are floats for readers; `evenness` is None for a single holder.
+    `nakamoto_half` and `nakamoto_third` are the fewest holders with more than 1/2 and 1/3 of the total. `gini` ranges
+    from 0 to (n - 1) / n, `hhi` from 10,000 / n to 10,000, `effective_number` from 1 to n. `entropy_bits` and
+    `evenness` are floats for display; `evenness` is None for a single holder.
     """
 
     amounts: tuple[tuple[str, int], ...]
@@ -45,7 +45,7 @@ class Held(Struct, frozen=True):
 
 
 def held(amounts: Sequence[tuple[str, int]]) -> Held | None:
-    """The measures over these amounts (>= 0); None when there is nothing to share."""
+    """Measure the concentration of these amounts (>= 0); None if their total is zero."""
     counts = [amount for _, amount in amounts]
     if not sum(counts):
         return None
@@ -63,24 +63,24 @@ def held(amounts: Sequence[tuple[str, int]]) -> Held | None:
 
 
 def blocks_proposed(offices: Sequence[OfficeId], events: Iterable[tuple[Micros, Event]]) -> tuple[tuple[str, int], ...]:
-    """The number of non-empty blocks that each office proposed, counting each height once.
+    """Count the non-empty blocks that each office proposed, each height once.
 
     Empty blocks, such as a new leader's first entry or a null request, belong to the protocol and are left out.
     """
-    proposer: dict[Height, OfficeId] = {}
+    proposer_by_height: dict[Height, OfficeId] = {}
     for _, event in events:
         if type(event) is BlockCommitted and event.entries:
-            proposer.setdefault(event.height, event.proposer)
+            proposer_by_height.setdefault(event.height, event.proposer)
     counts = dict.fromkeys(offices, 0)
-    for office in proposer.values():
+    for office in proposer_by_height.values():
         counts[office] = counts.get(office, 0) + 1
     return tuple(counts.items())
 
 
 def time_led_us(offices: Sequence[OfficeId], leadership: Leadership, end: Micros) -> tuple[tuple[str, int], ...]:
-    """For how many microseconds each office led, in a run that ended at `end`."""
-    led = dict.fromkeys(offices, 0)
+    """Sum the microseconds for which each office was leader, in a run that ended at `end`."""
+    totals_us = dict.fromkeys(offices, 0)
     for reign in leadership.reigns:
         until = end if reign.until is None else reign.until
-        led[reign.office] = led.get(reign.office, 0) + until - reign.since
-    return tuple(led.items())
+        totals_us[reign.office] = totals_us.get(reign.office, 0) + until - reign.since
+    return tuple(totals_us.items())

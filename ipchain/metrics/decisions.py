@@ -1,7 +1,7 @@
-"""The figures that papers on consensus give: how long a decision takes, and what it costs in messages and bytes.
+"""The metrics that consensus papers report: the latency of a decision, and its cost in messages and bytes.
 
-A decision is a block with entries. Its proposal is the block's ledger time, which the proposer takes from its clock. So
-blocks that are committed after a clock was set wrong or an office began to lie give no times.
+A decision is a block with entries. It is proposed at the block's ledger time, which the proposer takes from its clock.
+So blocks that are committed after a clock fault or a Byzantine fault has begun give no latency samples.
 """
 
 from collections.abc import Mapping, Sequence
@@ -26,46 +26,50 @@ from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import FAULT_WORDS
 from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted
 
-_FALSE_TIMES: Final = frozenset(kind for kind, word in FAULT_WORDS.items() if word.falsifies_times)
+_TIME_FALSIFYING_FAULTS: Final = frozenset(kind for kind, word in FAULT_WORDS.items() if word.falsifies_times)
 
 
-class _Decision(Struct):
+class _PendingDecision(Struct):
+    """A block that the offices in `waiting` have not committed yet."""
+
     proposed_at: Micros
     waiting: set[OfficeId]
 
 
 class Decisions(BulkFold):
-    """When each block with entries was proposed, first committed, and committed by the last office."""
+    """Collects the latency of each block with entries: `to_first` commit, and `to_last` office's commit."""
 
-    __slots__ = ("_blocks", "_has_true_times", "_offices", "to_first", "to_last")
+    __slots__ = ("_blocks", "_has_reliable_times", "_offices", "to_first", "to_last")
     watches: Final[tuple[type[Event], ...]] = (RunStarted, FaultBegan, BlockCommitted)
 
     def __init__(self) -> None:
         self._offices: tuple[OfficeId, ...] = ()
-        self._blocks: dict[str, _Decision | None] = {}
-        """By the block's digest; None once it needs no more watching."""
-        self._has_true_times = True
+        self._blocks: dict[str, _PendingDecision | None] = {}
+        """By the block's digest; None once all offices have committed it, or if its time is unreliable."""
+        self._has_reliable_times = True
         self.to_first: list[Sample] = []
         self.to_last: list[Sample] = []
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
-        """Note commits, the offices, and faults that make ledger times false."""
+        """Note commits, the offices, and faults that make ledger times unreliable."""
         for now, event in records:
             if type(event) is BlockCommitted:
                 if event.entries:
-                    self._committed(now, event)
+                    self._note_commit(now, event)
             elif type(event) is RunStarted:
                 self._offices = event.offices
-            elif type(event) is FaultBegan and event.kind in _FALSE_TIMES:
-                self._has_true_times = False
+            elif type(event) is FaultBegan and event.kind in _TIME_FALSIFYING_FAULTS:
+                self._has_reliable_times = False
 
-    def _committed(self, now: Micros, event: BlockCommitted) -> None:
+    def _note_commit(self, now: Micros, event: BlockCommitted) -> None:
         if event.block not in self._blocks:
             # Ledger time grows strictly, so blocks of one instant are a microsecond apart.
             proposed_at = min(event.ledger_time, now)
-            self._blocks[event.block] = _Decision(proposed_at, set(self._offices)) if self._has_true_times else None
-            if self._has_true_times:
+            if self._has_reliable_times:
+                self._blocks[event.block] = _PendingDecision(proposed_at, set(self._offices))
                 self.to_first.append(Sample(proposed_at, now, now - proposed_at))
+            else:
+                self._blocks[event.block] = None
         decision = self._blocks[event.block]
         if decision is not None:
             decision.waiting.discard(event.office)
@@ -74,18 +78,21 @@ class Decisions(BulkFold):
                 self._blocks[event.block] = None
 
 
-def proposal_to_first_commit(decisions: Decisions, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Microseconds from a proposal until the first office commits it."""
-    return of_samples(stat, chosen(decisions.to_first, cut))
+def proposal_to_first_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the microseconds from a proposal until the first office commits it."""
+    return of_samples(stat, chosen(decisions.to_first, sample_filter))
 
 
-def proposal_to_last_commit(decisions: Decisions, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Microseconds from a proposal until all offices have committed it. A block that one never commits is left out."""
-    return of_samples(stat, chosen(decisions.to_last, cut))
+def proposal_to_last_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the microseconds from a proposal until all offices have committed it.
+
+    A block that some office never commits is left out.
+    """
+    return of_samples(stat, chosen(decisions.to_last, sample_filter))
 
 
 class FirstCommits(BulkFold):
-    """When each block with entries was first committed."""
+    """Collects in `at` when each block with entries was first committed."""
 
     __slots__ = ("_height", "at")
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted,)
@@ -99,21 +106,22 @@ class FirstCommits(BulkFold):
         for now, event in records:
             if type(event) is BlockCommitted and event.height > self._height:
                 self._height = event.height
-                self.at += [now] * bool(event.entries)
+                if event.entries:
+                    self.at.append(now)
 
 
-def per_decision(traffic: Traffic, commits: FirstCommits, cut: SampleFilter, weight: Weight) -> ValueAndCount:
-    """Messages or bytes sent inside the windows for each decision there; only the mean."""
-    return traffic.per(commits.at, cut, weight)
+def per_decision(traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+    """Measure the mean number of messages or bytes per decision inside the windows."""
+    return traffic.per(commits.at, sample_filter, weight)
 
 
 def per_decision_by_kind(
-    traffic: Traffic, commits: FirstCommits, cut: SampleFilter, weight: Weight
+    traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: Weight
 ) -> dict[str, Fraction]:
-    """The same for each kind of message, sorted by name."""
-    decided = sum(count_inside(commits.at, cut.windows))
-    sent = traffic.sent_by_kind(cut.windows, weight) if decided else {}
-    return {kind: Fraction(sent[kind], decided) for kind in sorted(sent) if sent[kind]}
+    """Measure the mean traffic per decision for each kind of message, sorted by name."""
+    decision_count = sum(count_inside(commits.at, sample_filter.windows))
+    sent = traffic.sent_by_kind(sample_filter.windows, weight) if decision_count else {}
+    return {kind: Fraction(sent[kind], decision_count) for kind in sorted(sent) if sent[kind]}
 
 
 WEIGHTS: Final = {

@@ -1,9 +1,9 @@
-"""Entries that became final: how many, how fast, and how far an office is behind the most advanced.
+"""Metrics on final entries: their number, the throughput, each office's lag, and the network traffic per entry.
 
 An entry counts at an office when it took effect there (`final` or `pending`), and for the whole network when it
 first did anywhere. Refused and repeated entries do not count.
 
-Not here: how long single requests took (`requests`).
+The latency of single requests is in `requests`.
 """
 
 from bisect import bisect_left, bisect_right
@@ -40,7 +40,7 @@ from ipchain.trace.packed_messages import PackedMessages, by_office
 _MOMENT: Final = itemgetter(0)
 
 Weight = tuple[int, int, int]
-"""What a message counts, and what each byte of its payload and of its frame does."""
+"""The weights of a message, of each byte of its payload, and of each byte of its frame."""
 
 MESSAGES: Final[Weight] = (1, 0, 0)
 PAYLOADS: Final[Weight] = (0, 1, 0)
@@ -48,19 +48,19 @@ WIRE_BYTES: Final[Weight] = (0, 1, 1)
 
 
 class Entries(BulkFold):
-    """When entries became final, at each office and anywhere; and when each office was up."""
+    """Collects when entries became final `at` each office and `anywhere`, and when each office was `up`."""
 
-    __slots__ = ("_counted", "_heights", "_lags", "_up_since", "_with_void", "anywhere", "at", "up")
+    __slots__ = ("_counted", "_heights", "_heights_with_ineffective", "_lag_cache", "_up_since", "anywhere", "at", "up")
     watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeHalted, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
         self._counted: set[str] = set()
         self._heights: list[Height] = []
         """Heights of the entries in `anywhere`, in the same order."""
-        self._lags: dict[tuple[OfficeId, Micros], tuple[list[Micros], list[int]]] = {}
-        """Cached since the last event, because tables ask for many statistics of them."""
+        self._lag_cache: dict[tuple[OfficeId, Micros], tuple[list[Micros], list[int]]] = {}
+        """Cleared by every event. Tables ask for many statistics of the same lags."""
         self._up_since: dict[OfficeId, Micros] = {}
-        self._with_void: set[Height] = set()
+        self._heights_with_ineffective: set[Height] = set()
         """The heights at which some entry took no effect."""
         self.anywhere: list[Micros] = []
         self.at: dict[OfficeId, list[Micros]] = {}
@@ -68,7 +68,7 @@ class Entries(BulkFold):
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Note executed entries, and the starts and stops of offices."""
-        self._lags.clear()
+        self._lag_cache.clear()
         for now, event in records:
             if type(event) is EntryExecuted:
                 if event.outcome in TAKES_EFFECT:
@@ -78,129 +78,143 @@ class Entries(BulkFold):
                         self.anywhere.append(now)
                         self._heights.append(event.height)
                 else:
-                    self._with_void.add(event.height)
+                    self._heights_with_ineffective.add(event.height)
             elif type(event) is Copies:
                 effective = event.originals
-                if effective[0].height in self._with_void:
-                    effective = [one for one in effective if one.outcome in TAKES_EFFECT]
+                if effective[0].height in self._heights_with_ineffective:
+                    effective = [entry for entry in effective if entry.outcome in TAKES_EFFECT]
                 self.at.setdefault(event.office, []).extend([now] * len(effective))
             elif type(event) is OfficeStarted:
                 self._up_since.setdefault(event.office, now)
-                own = self.at.setdefault(event.office, [])
+                office_moments = self.at.setdefault(event.office, [])
                 # Count the entries that it had stored but not reported before its crash.
-                own += [now] * (bisect_right(self._heights, event.height) - len(own))
+                office_moments += [now] * (bisect_right(self._heights, event.height) - len(office_moments))
             elif isinstance(event, OfficeStopped | OfficeHalted):
                 since = self._up_since.pop(event.office, None)
                 if since is not None:
                     self.up.setdefault(event.office, []).append((since, now))
 
     def moments(self, office: OfficeId | None) -> list[Micros]:
-        """When entries became final at the office, or anywhere for the first time; in order."""
+        """Return in order when entries became final at the office, or for the first time anywhere if it is None."""
         return self.anywhere if office is None else self.at.get(office, [])
 
     def lags(self, office: OfficeId, end: Micros) -> tuple[list[Micros], list[int]]:
-        """Moments from 0 to after the end, and how many entries the office was behind from each to the next."""
-        if (office, end) not in self._lags:
-            front, own = self.anywhere, self.moments(office)
-            moments = sorted({0, *front, *own, end + 1})
-            behind = [max(bisect_left(front, last) - bisect_left(own, last), 0) for last in moments[1:]]
-            self._lags[office, end] = moments, behind
-        return self._lags[office, end]
+        """Return moments from 0 to after the end, and how many entries the office was behind from each to the next."""
+        if (office, end) not in self._lag_cache:
+            final_anywhere = self.anywhere
+            final_here = self.moments(office)
+            moments = sorted({0, *final_anywhere, *final_here, end + 1})
+            lags = [
+                max(bisect_left(final_anywhere, until) - bisect_left(final_here, until), 0) for until in moments[1:]
+            ]
+            self._lag_cache[office, end] = moments, lags
+        return self._lag_cache[office, end]
 
-    def was_up(self, cut: SampleFilter) -> bool:
-        """True when the office, or any office, ran for some of the time inside the windows."""
-        offices = self.at if cut.office is None else (cut.office,)
-        spans = [span for name in offices for span in self.up_spans(name, cut.end)]
-        return any(overlap(first, last, cut.windows) for first, last in spans)
+    def was_up(self, sample_filter: SampleFilter) -> bool:
+        """Return whether the filter's office, or any office, was up for some time inside the windows."""
+        offices = self.at if sample_filter.office is None else (sample_filter.office,)
+        spans = [span for office in offices for span in self.up_spans(office, sample_filter.end)]
+        return any(overlap(first, last, sample_filter.windows) for first, last in spans)
 
     def up_spans(self, office: OfficeId, end: Micros) -> list[Window]:
-        """When the office ran, in order."""
+        """Return the periods in which the office was up, in order."""
+        spans = list(self.up.get(office, ()))
         since = self._up_since.get(office)
-        return [*self.up.get(office, ()), *(() if since is None else ((since, end + 1),))]
+        if since is not None:
+            spans.append((since, end + 1))
+        return spans
 
 
-def final_entries(entries: Entries, _stat: str, cut: SampleFilter) -> ValueAndCount:
-    """How many entries became final inside the windows, at one office or anywhere; only the total.
+def final_entries(entries: Entries, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Count the entries that became final inside the windows, at one office or anywhere.
 
-    None, not 0, when the office did not run inside the windows at all; the samples are the windows.
+    The result is None, not 0, if the office was never up inside the windows. Each window counts as a sample.
     """
-    if not entries.was_up(cut):
+    if not entries.was_up(sample_filter):
         return None, 0
-    return Fraction(sum(count_inside(entries.moments(cut.office), cut.windows))), len(cut.windows)
+    return Fraction(sum(count_inside(entries.moments(sample_filter.office), sample_filter.windows))), len(
+        sample_filter.windows
+    )
 
 
-def throughput(entries: Entries, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Entries that become final per second.
+def throughput(entries: Entries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the entries that become final per second.
 
-    The mean is the exact quotient of entries and time; the other statistics are over whole seconds, counted from
-    the beginning of each window.
+    The mean is the exact quotient of entries and time. The other statistics are over whole seconds, counted from the
+    beginning of each window.
     """
-    spans = cut.spans
-    if not spans or not entries.was_up(cut):
+    spans = sample_filter.spans
+    if not spans or not entries.was_up(sample_filter):
         return None, 0
-    moments = entries.moments(cut.office)
+    moments = entries.moments(sample_filter.office)
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
         return Fraction(sum(count_inside(moments, spans)) * SECOND, length(spans)), max(1, seconds)
-    busy = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
-    return statistic(stat, [*busy, (0, seconds - len(busy))]), seconds
+
+    busy_seconds = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
+    idle_seconds = seconds - len(busy_seconds)
+    return statistic(stat, [*busy_seconds, (0, idle_seconds)]), seconds
 
 
 def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
-    """How many of the sorted moments lie in each whole second of the window. Empty seconds are left out."""
+    """Count the sorted moments in each whole second of the window. Empty seconds are left out."""
     first, last = window
-    inside = moments[bisect_left(moments, first) : bisect_left(moments, last - (last - first) % SECOND)]
+    end_of_whole_seconds = last - (last - first) % SECOND
+    inside = moments[bisect_left(moments, first) : bisect_left(moments, end_of_whole_seconds)]
     return Counter((moment - first) // SECOND for moment in inside)
 
 
-def office_lag(entries: Entries, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """How many final entries an office is behind the most advanced, each lag weighed by how long it lasted.
+def office_lag(entries: Entries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure how many final entries an office is behind the most advanced one, weighting each lag by its duration.
 
-    `max` is the largest that lasted at all. Without an office, the lags of all offices together.
+    `max` is the largest lag that lasted any time. Without an office, the lags of all offices are pooled.
     """
-    offices = tuple(sorted(entries.at)) if cut.office is None else (cut.office,)
+    offices = tuple(sorted(entries.at)) if sample_filter.office is None else (sample_filter.office,)
     lags: list[int] = []
     durations: list[Micros] = []
-    for name in offices:
-        for some, lasted in _lags_inside(*entries.lags(name, cut.end), cut.windows):
-            lags += some
-            durations += lasted
+    for office in offices:
+        for more_lags, more_durations in _clip_lags(*entries.lags(office, sample_filter.end), sample_filter.windows):
+            lags += more_lags
+            durations += more_durations
     return of_weighted(stat, lags, durations), len(lags)
 
 
-def _lags_inside(
+def _clip_lags(
     moments: Sequence[Micros], lags: Sequence[int], windows: Sequence[Window]
 ) -> Iterator[tuple[Iterable[int], Iterable[Micros]]]:
-    """The lags that lasted inside the windows, and how long each did; several at a time."""
-    at_edges: set[int] = set()
+    """Yield the lags inside the windows and their durations there, several at a time."""
+    edge_indexes: set[int] = set()
     for first, last in windows:
-        low, high = max(0, bisect_right(moments, first) - 1), min(len(lags), bisect_left(moments, last)) - 1
+        low = max(0, bisect_right(moments, first) - 1)
+        high = min(len(lags), bisect_left(moments, last)) - 1
         if low <= high:
-            at_edges |= {low, high}
+            edge_indexes |= {low, high}
             yield lags[low + 1 : high], map(sub, moments[low + 2 : high + 1], moments[low + 1 : high])
-    for at in sorted(at_edges):
-        if lasted := overlap(moments[at], moments[at + 1], windows):
-            yield (lags[at],), (lasted,)
+
+    # The first and the last lag of a window may lie partly outside it.
+    for index in sorted(edge_indexes):
+        if duration := overlap(moments[index], moments[index + 1], windows):
+            yield (lags[index],), (duration,)
 
 
 def longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micros:
-    """The longest time without a break in which the office was behind."""
+    """Find the longest unbroken time in which the office was behind."""
     moments, lags = entries.lags(office, end)
     longest = since = 0
-    for lag, last in zip(lags, moments[1:], strict=True):
+    for lag, until in zip(lags, moments[1:], strict=True):
         if not lag:
-            since = last
-        elif last - since > longest:
-            longest = last - since
+            since = until
+        elif until - since > longest:
+            longest = until - since
     return longest
 
 
 def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[int]:
-    """How many of the moments, which are in order, lie in each window."""
+    """Count the sorted moments in each window."""
     return [bisect_left(moments, last) - bisect_left(moments, first) for first, last in windows]
 
 
-class _Part(Struct, frozen=True):
+class _MessageBatch(Struct, frozen=True):
     """Messages that were read together, with their totals, like `PackedMessages`."""
 
     first_us: Micros
@@ -211,158 +225,169 @@ class _Part(Struct, frozen=True):
 
 
 class _Totals(Struct, frozen=True):
-    """The messages of one window: rows of kind, copies and bytes; and the bytes on each office's line."""
+    """The traffic of one window: rows of kind, copies and bytes; and the bytes that each office sent or was sent."""
 
     by_kind: Sequence[tuple[str, int, int]]
     at_offices: Counter[OfficeId]
 
 
-class _Skips:
-    """Successive skips of quiet time with the same traffic."""
+class _SkippedPeriods:
+    """Successive idle periods that the simulation skipped, all with the same heartbeat traffic per day."""
 
-    __slots__ = ("_ends", "_pace", "_totals_us")
+    __slots__ = ("_daily_traffic", "_ends", "_totals_us")
 
-    def __init__(self, pace: QuietSkipped) -> None:
-        self._pace = pace
+    def __init__(self, daily_traffic: QuietSkipped) -> None:
+        self._daily_traffic = daily_traffic
         self._ends: list[Micros] = []
         self._totals_us: list[Micros] = [0]
 
-    def has_pace_of(self, skip: QuietSkipped) -> bool:
-        return (skip.sent, skip.by_office) == (self._pace.sent, self._pace.by_office)
+    def has_same_traffic(self, skip: QuietSkipped) -> bool:
+        return (skip.sent, skip.by_office) == (self._daily_traffic.sent, self._daily_traffic.by_office)
 
     def add(self, since: Micros, until: Micros) -> None:
         self._ends.append(until)
         self._totals_us.append(self._totals_us[-1] + until - since)
 
-    def inside(self, first: Micros, last: Micros) -> _Part | None:
-        if not (skipped_us := self._before(last) - self._before(first)):
+    def estimate_traffic(self, first: Micros, last: Micros) -> _MessageBatch | None:
+        """Estimate the traffic of the time skipped inside this window; None if none was skipped."""
+        skipped_us = self._sum_skipped_before(last) - self._sum_skipped_before(first)
+        if not skipped_us:
             return None
-        share = Fraction(skipped_us, DAY)
-        kinds = [(kind, round(copies * share), round(size * share)) for _, kind, copies, size in self._pace.sent]
-        offices = [(code, round(count * share), round(size * share)) for code, count, size in self._pace.by_office]
-        return _Part(first, last, kinds, offices, tuple)
 
-    def _before(self, moment: Micros) -> Micros:
-        """The time that was skipped before this moment."""
-        over, totals_us = bisect_left(self._ends, moment), self._totals_us
-        if over == len(self._ends):
-            return totals_us[over]
-        return max(totals_us[over], totals_us[over + 1] - (self._ends[over] - moment))
+        days = Fraction(skipped_us, DAY)
+        per_day = self._daily_traffic
+        kinds = [(kind, round(copies * days), round(size * days)) for _, kind, copies, size in per_day.sent]
+        offices = [(code, round(count * days), round(size * days)) for code, count, size in per_day.by_office]
+        return _MessageBatch(first, last, kinds, offices, unpack=tuple)
+
+    def _sum_skipped_before(self, moment: Micros) -> Micros:
+        """Sum the time that was skipped before this moment."""
+        index = bisect_left(self._ends, moment)
+        totals_us = self._totals_us
+        if index == len(self._ends):
+            return totals_us[index]
+        return max(totals_us[index], totals_us[index + 1] - (self._ends[index] - moment))
 
 
-def _part_of(sent: Sequence[tuple[Micros, Event]]) -> _Part:
-    return _Part(sent[0][0], sent[-1][0], _by_kind(sent), by_office(sent), lambda: sent)
+def _build_batch(sent: Sequence[tuple[Micros, Event]]) -> _MessageBatch:
+    return _MessageBatch(sent[0][0], sent[-1][0], _sum_by_kind(sent), by_office(sent), lambda: sent)
 
 
 class Traffic(BulkFold):
-    """The messages sent. They may be observed after all other events.
+    """Collects the messages sent. They may be observed after all other events.
 
-    A message counts once per receiver, even if it is lost. Its payload is its canonical encoding.
+    A message counts once per receiver, even if it is lost. Its payload is its canonical encoding. `more_frame_bytes`
+    is how much longer a frame is than with Ed25519 signatures.
     """
 
-    __slots__ = ("_parts", "_skips", "_totals", "more_frame_bytes")
+    __slots__ = ("_batches", "_skips", "_totals", "more_frame_bytes")
     watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages, QuietSkipped)
 
     def __init__(self) -> None:
         self.more_frame_bytes = 0
-        self._parts: list[_Part | PackedMessages] = []
-        self._skips: list[_Skips] = []
+        self._batches: list[_MessageBatch | PackedMessages] = []
+        self._skips: list[_SkippedPeriods] = []
         self._totals: dict[Window, _Totals] = {}
-        """Cached since the last event."""
+        """A cache that every event clears."""
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
-        """Add up messages once, so that a window costs only the parts at its edges."""
+        """Add up the messages once, so that a window later costs only the batches at its edges."""
         self._totals.clear()
         sent = [record for record in records if type(record[1]) is Sent]
         if sent:
-            self._parts.append(_part_of(sent))
+            self._batches.append(_build_batch(sent))
         if len(sent) < len(records):
-            self._parts += [event for _, event in records if type(event) is PackedMessages]
+            self._batches += [event for _, event in records if type(event) is PackedMessages]
             for now, event in records:
                 if type(event) is QuietSkipped:
-                    if not self._skips or not self._skips[-1].has_pace_of(event):
-                        self._skips.append(_Skips(event))
+                    if not self._skips or not self._skips[-1].has_same_traffic(event):
+                        self._skips.append(_SkippedPeriods(event))
                     self._skips[-1].add(now, event.until)
 
     @property
     def has_messages(self) -> bool:
         """False if the run sent or kept none."""
-        return bool(self._parts)
+        return bool(self._batches)
 
     def at_office(self, office: OfficeId, windows: Sequence[Window]) -> int:
-        """The bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
-        return sum(self._inside(window).at_offices[office] for window in windows)
+        """Sum the bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
+        return sum(self._sum_window(window).at_offices[office] for window in windows)
 
-    def per(self, moments: Sequence[Micros], cut: SampleFilter, weight: Weight) -> ValueAndCount:
-        """Messages or bytes for each of the moments inside the windows. None if the run sent or kept no message."""
-        count = sum(count_inside(moments, cut.windows))
-        if not count or not self._parts:
+    def per(self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+        """Divide the traffic by the number of moments inside the windows. None if the run sent or kept no message."""
+        count = sum(count_inside(moments, sample_filter.windows))
+        if not count or not self._batches:
             return None, 0
-        return Fraction(self.sent_by_kind(cut.windows, weight).total(), count), count
+        return Fraction(self.sent_by_kind(sample_filter.windows, weight).total(), count), count
 
     def sent_by_kind(self, windows: Sequence[Window], weight: Weight) -> Counter[str]:
-        """Messages or bytes sent inside the windows, for each kind of message."""
+        """Sum the messages or bytes sent inside the windows, for each kind of message."""
         total: Counter[str] = Counter()
         per_message, per_byte, per_frame_byte = weight
         per_copy = per_message + per_frame_byte * (FRAME_BYTES + self.more_frame_bytes)
         for window in windows:
-            for kind, copies, size in self._inside(window).by_kind:
+            for kind, copies, size in self._sum_window(window).by_kind:
                 total[kind] += copies * per_copy + size * per_byte
         return total
 
-    def _inside(self, window: Window) -> _Totals:
+    def _sum_window(self, window: Window) -> _Totals:
         if window not in self._totals:
-            parts = (*self._parts_inside(*window), *filter(None, (one.inside(*window) for one in self._skips)))
+            skipped = (periods.estimate_traffic(*window) for periods in self._skips)
+            batches = (*self._clip_batches(*window), *filter(None, skipped))
             at_offices: Counter[OfficeId] = Counter()
-            for part in parts:
-                for office, packets, size in part.by_office:
+            for batch in batches:
+                for office, packets, size in batch.by_office:
                     at_offices[office] += packets * (PACKET_BYTES + self.more_frame_bytes) + size
-            self._totals[window] = _Totals([row for part in parts for row in part.by_kind], at_offices)
+            self._totals[window] = _Totals([row for batch in batches for row in batch.by_kind], at_offices)
         return self._totals[window]
 
-    def _parts_inside(self, first: Micros, last: Micros) -> Iterator[_Part | PackedMessages]:
-        """Only parts that cross the edge of the window are unpacked."""
-        for part in self._parts:
-            if first <= part.first_us and part.last_us < last:
-                yield part
-            elif first <= part.last_us and part.first_us < last:
-                edge = part.unpack()
-                if sent := edge[bisect_left(edge, first, key=_MOMENT) : bisect_left(edge, last, key=_MOMENT)]:
-                    yield _part_of(sent)
+    def _clip_batches(self, first: Micros, last: Micros) -> Iterator[_MessageBatch | PackedMessages]:
+        """Yield the messages inside the window. Only batches that cross its edge are unpacked."""
+        for batch in self._batches:
+            if first <= batch.first_us and batch.last_us < last:
+                yield batch
+            elif first <= batch.last_us and batch.first_us < last:
+                records = batch.unpack()
+                start = bisect_left(records, first, key=_MOMENT)
+                stop = bisect_left(records, last, key=_MOMENT)
+                if sent := records[start:stop]:
+                    yield _build_batch(sent)
 
 
-def _by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int, int]]:
-    """Rows of kind, copies and bytes of the messages sent."""
+def _sum_by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int, int]]:
+    """Return rows of kind, copies and bytes of the messages sent."""
     copies: dict[str, int] = defaultdict(int)
     sizes: dict[str, int] = defaultdict(int)
     for _, event in records:
         if type(event) is Sent:
-            kind, count = event.kind, len(event.receivers)
+            kind = event.kind
+            count = len(event.receivers)
             copies[kind] += count
             sizes[kind] += count * event.size_bytes
     return [(kind, count, sizes[kind]) for kind, count in copies.items()]
 
 
-def per_final(traffic: Traffic, entries: Entries, cut: SampleFilter, weight: Weight) -> ValueAndCount:
-    """Messages or bytes sent inside the windows for each entry that became final there; only the mean."""
-    return traffic.per(entries.anywhere, cut, weight)
+def per_final(traffic: Traffic, entries: Entries, sample_filter: SampleFilter, weight: Weight) -> ValueAndCount:
+    """Measure the mean number of messages or bytes per entry that became final inside the windows."""
+    return traffic.per(entries.anywhere, sample_filter, weight)
 
 
 def traffic_of(folds: Folds) -> Traffic:
-    """The fold of the messages, with the frames that the scenario gives them."""
+    """Return the shared `Traffic` fold, set to the frame size of the scenario."""
     traffic = folds.of(Traffic)
     traffic.more_frame_bytes = folds.scenario.more_frame_bytes if folds.scenario else 0
     return traffic
 
 
 def traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, SampleFilter], ValueAndCount]) -> MakeRule:
-    """A rule that divides the traffic by what another fold counts."""
+    """Build a rule that divides the traffic by what a fold of this kind counts."""
 
-    def make(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-        traffic, fold = traffic_of(folds), folds.of(kind)
-        return lambda _stat, cut: rule(traffic, fold, cut)
+    def bind(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
+        traffic = traffic_of(folds)
+        fold = folds.of(kind)
+        return lambda _stat, sample_filter: rule(traffic, fold, sample_filter)
 
-    return make
+    return bind
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

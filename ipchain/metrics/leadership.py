@@ -1,7 +1,7 @@
-"""Which office led when, how often the leader changed, and how long there was none.
+"""Tracks which office was leader when, how often the leader changed, and how long there was none.
 
 An office leads from its election until it steps down, stops, pauses or halts, or another is chosen for a later round.
-So a leader that is cut off still counts until it notices. A paused leader leads again when it resumes, unless it was
+So a partitioned leader still counts until it notices. A paused leader leads again when it resumes, unless it was
 replaced. A regular rotation leaves no gap, because the next leader is already known.
 """
 
@@ -32,7 +32,7 @@ from ipchain.trace.events import ROUNDS_RESTART
 class Reign(Struct):
     """One office led one round from `since` to `until`, which is None while it still leads.
 
-    `is_over`: the turn ended regularly. `follows`: it began after a regular end.
+    `is_over` is set if the tenure ended by regular rotation, and `follows` if it began right after such an end.
     """
 
     office: OfficeId
@@ -44,9 +44,17 @@ class Reign(Struct):
 
 
 class Leadership:
-    """The periods of leadership so far, in order. `elected_at` is when one began other than by routine rotation."""
+    """The leaders' tenures so far (`reigns`), in order. `elected_at` has when one began other than by rotation."""
 
-    __slots__ = ("_highest_round", "_paused", "_refoundings", "_rounds_restart", "_turns", "elected_at", "reigns")
+    __slots__ = (
+        "_highest_round",
+        "_paused_tenure",
+        "_refoundings",
+        "_rotation_rounds",
+        "_rounds_restart",
+        "elected_at",
+        "reigns",
+    )
     watches: Final[tuple[type[Event], ...]] = (
         LeaderChosen,
         OfficeHalted,
@@ -63,16 +71,16 @@ class Leadership:
         self.elected_at: list[Micros] = []
         self._highest_round: int | None = None
         self._refoundings: set[str] = set()
-        self._paused: Reign | None = None
+        self._paused_tenure: Reign | None = None
         self._rounds_restart = False
-        self._turns: dict[OfficeId, int] = {}
-        """The round that each office entered last because its turn had come."""
+        self._rotation_rounds: dict[OfficeId, int] = {}
+        """The last round that each office entered by regular rotation."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Note that an office begins or ceases to lead."""
-        last = self.reigns[-1] if self.reigns else None
+        last_tenure = self.reigns[-1] if self.reigns else None
         if isinstance(event, LeaderChosen):
-            self._begin(now, event)
+            self._begin_tenure(now, event)
         elif isinstance(event, Refounded) and event.step not in self._refoundings:
             # A refounded ledger counts its rounds from the start.
             self._refoundings.add(event.step)
@@ -80,70 +88,73 @@ class Leadership:
         elif isinstance(event, RoundEntered):
             self._rounds_restart |= event.why == ROUNDS_RESTART
             if event.why == TURN_OVER:
-                self._turns[event.office] = event.round
+                self._rotation_rounds[event.office] = event.round
         elif isinstance(event, OfficeResumed):
-            if self._paused is not None and self._paused.office == event.office:
-                self.reigns.append(Reign(event.office, self._paused.round, now))
-                self._paused = None
+            if self._paused_tenure is not None and self._paused_tenure.office == event.office:
+                self.reigns.append(Reign(event.office, self._paused_tenure.round, now))
+                self._paused_tenure = None
         elif isinstance(event, SteppedDown | OfficePaused | OfficeStopped | OfficeHalted):
-            if last is None or last.office != event.office:
+            if last_tenure is None or last_tenure.office != event.office:
                 return
             if isinstance(event, OfficePaused):
-                self._paused = last if last.until is None else None
+                self._paused_tenure = last_tenure if last_tenure.until is None else None
             else:
-                self._paused = None
-            last.is_over = isinstance(event, SteppedDown) and event.why == TURN_OVER
-            self._end(now)
+                self._paused_tenure = None
+            last_tenure.is_over = isinstance(event, SteppedDown) and event.why == TURN_OVER
+            self._end_tenure(now)
 
     def vacancies(self, end: Micros) -> tuple[Window, ...]:
-        """The periods without a leader until `end`, including the time before the first election."""
+        """List the periods without a leader until `end`, including the time before the first election."""
         gaps: list[Window] = []
-        free_since: Micros | None = 0
-        for reign in self.reigns:
-            if free_since is not None and free_since < reign.since and not reign.follows:
-                gaps.append((free_since, reign.since))
-            free_since = reign.until
-        return (*gaps, *(() if free_since is None else ((free_since, end),)))
+        vacant_since: Micros | None = 0
+        for tenure in self.reigns:
+            if vacant_since is not None and vacant_since < tenure.since and not tenure.follows:
+                gaps.append((vacant_since, tenure.since))
+            vacant_since = tenure.until
+        if vacant_since is not None:
+            gaps.append((vacant_since, end))
+        return tuple(gaps)
 
-    def _begin(self, now: Micros, event: LeaderChosen) -> None:
+    def _begin_tenure(self, now: Micros, event: LeaderChosen) -> None:
         # A primary that restarts from its disk announces the view that the others have left.
         is_obsolete = self._highest_round is not None and event.round < self._highest_round
         if is_obsolete and not self._rounds_restart:
             return
-        self._end(now)
-        self._paused = None
+        self._end_tenure(now)
+        self._paused_tenure = None
         self._highest_round = event.round
 
-        is_routine = self._turns.get(event.office) == event.round
+        is_routine = self._rotation_rounds.get(event.office) == event.round
         follows = is_routine and bool(self.reigns) and self.reigns[-1].is_over
         self.reigns.append(Reign(event.office, event.round, now, follows=follows))
         if not is_routine:
             self.elected_at.append(now)
 
-    def _end(self, now: Micros) -> None:
+    def _end_tenure(self, now: Micros) -> None:
         if self.reigns and self.reigns[-1].until is None:
             self.reigns[-1].until = now
 
 
-def leader_changes(leadership: Leadership, _stat: str, cut: SampleFilter) -> ValueAndCount:
-    """The number of leader changes inside the windows, without the first election and regular rotation.
+def leader_changes(leadership: Leadership, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Count the leader changes inside the windows, without the first election and regular rotation.
 
-    None if the run never had a leader. The samples are the windows.
+    The result is None if the run never had a leader. Each window counts as a sample.
     """
     if not leadership.elected_at:
         return None, 0
-    return Fraction(sum(count_inside(leadership.elected_at[1:], cut.windows))), len(cut.windows)
+    return Fraction(sum(count_inside(leadership.elected_at[1:], sample_filter.windows))), len(sample_filter.windows)
 
 
-def time_without_leader(leadership: Leadership, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Microseconds without a leader inside the windows."""
-    spans = cut.spans
+def time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the microseconds without a leader inside the windows. Each such period is a sample."""
+    spans = sample_filter.spans
     if not spans:
         return None, 0
-    inside = [time for first, last in leadership.vacancies(cut.end) if (time := overlap(first, last, spans))]
-    if not inside:
+    overlaps_us = (overlap(first, last, spans) for first, last in leadership.vacancies(sample_filter.end))
+    durations_us = [duration_us for duration_us in overlaps_us if duration_us]
+    if not durations_us:
         return Fraction(0), 1
-    return statistic(stat, [(time, 1) for time in inside]), len(inside)
+    return statistic(stat, [(duration_us, 1) for duration_us in durations_us]), len(durations_us)
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

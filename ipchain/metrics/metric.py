@@ -1,8 +1,8 @@
-"""The parts of a metric: folds, rules, statistics and time windows.
+"""The building blocks of a metric: folds, rules, statistics and time windows.
 
 A fold collects events in constant time each. A rule is a pure function from a fold, a statistic and a part of the run
-to a figure. Rules share folds, so one pass serves all metrics and limits. Values are integers and exact fractions,
-so equal traces give equal figures on every machine. Each module ends with its `RULES`; `table` collects them.
+to a value. Rules share folds, so one pass serves all metrics and limits. Values are integers and exact fractions, so
+equal traces give equal results on every machine. Each metric module ends with its `RULES`; `table` collects them.
 """
 
 from abc import ABC, abstractmethod
@@ -25,18 +25,18 @@ from ipchain.trace import Event
 from ipchain.trace.journal import Reader, one_by_one, show_in_turn
 
 Window = tuple[Micros, Micros]
-"""Half-open part of a run: from, until."""
+"""A half-open period of a run: from, until."""
 
 ValueAndCount = tuple[Fraction | None, int]
-"""A statistic and the number of samples it was taken from; None when there was none, or too few for it."""
+"""The value of a statistic and its number of samples. The value is None without samples, or with too few for it."""
 
 
 @replaceable
 class SampleFilter(Struct, frozen=True):
-    """The part of a run that a figure is taken from, which ended at `end`.
+    """Selects the samples of a metric, in a run that ended at `end`.
 
-    `windows` are in order and apart from each other. `verb` and `office` narrow it to requests with this verb and
-    to one office. `whole`: samples must lie inside a window as a whole, not only begin there.
+    `windows` are sorted and disjoint. `verb` and `office` narrow the selection to requests with this verb and to one
+    office. If `whole` is set, a sample must lie entirely inside a window, not only begin there.
     """
 
     windows: Sequence[Window]
@@ -46,7 +46,7 @@ class SampleFilter(Struct, frozen=True):
     whole: bool = False
 
     def covers(self, moment: Micros) -> bool:
-        """True if the moment lies inside a window."""
+        """Return whether the moment lies inside a window."""
         return any(first <= moment < last for first, last in self.windows)
 
     @property
@@ -56,7 +56,7 @@ class SampleFilter(Struct, frozen=True):
 
 
 PERCENTILES: Final[Mapping[str, int]] = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
-"""Statistics that are percentiles, with their per cent."""
+"""The statistics that are percentiles, with their rank in per cent."""
 
 P99_NEEDS: Final = 1_000
 """The minimum number of samples for a 99th percentile. Source: docs/results.md."""
@@ -66,9 +66,9 @@ P99_NEEDS: Final = 1_000
 class Measurement:
     """One metric of one run.
 
-    `stats` holds the statistics that could be taken, the metric's own first; it is empty when there was no
-    sample. Values are in `unit` (`us` for times, a share of 1 for shares). `source` says where the definition
-    comes from. `detail` are further figures, such as one per office, in the same unit unless the name says.
+    `stats` holds the statistics that could be taken, the metric's main one first; it is empty if there was no sample.
+    Values are in `unit` (`us` for times, a fraction of 1 for shares). `source` says where the definition comes from.
+    `detail` has further values, such as one per office, in the same unit unless their name says otherwise.
     """
 
     name: str
@@ -81,15 +81,15 @@ class Measurement:
 
     @property
     def value(self) -> Fraction | None:
-        """The metric's own statistic; None when there was no sample."""
+        """The metric's main statistic; None if there was no sample."""
         return next(iter(self.stats.values()), None)
 
 
-def measured(metric: Metric, figure: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]) -> Measurement:
+def measured(metric: Metric, compute: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]) -> Measurement:
     """Take every statistic of a metric."""
-    figures = {stat: figure(stat) for stat in metric.stats}
-    stats = {stat: value for stat, (value, _) in figures.items() if value is not None}
-    samples = max(count for _, count in figures.values())
+    results = {stat: compute(stat) for stat in metric.stats}
+    stats = {stat: value for stat, (value, _) in results.items() if value is not None}
+    samples = max(count for _, count in results.values())
     return Measurement(metric.name, metric.stored_unit, metric.definition, metric.source, samples, stats, detail)
 
 
@@ -105,64 +105,80 @@ class Sample(Struct, frozen=True, gc=False):
 
 
 def statistic(stat: str, values: Sequence[tuple[int, int]]) -> Fraction | None:
-    """`of_weighted` for pairs of a value and its weight."""
+    """Compute a weighted statistic from pairs of a value and its weight. See `of_weighted`."""
     return of_weighted(stat, [value for value, _ in values], [weight for _, weight in values])
 
 
 def of_weighted(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fraction | None:
-    """A statistic of values with weights, such as the microseconds that each lasted; None if the total weight is 0.
+    """Compute a statistic of values with weights, such as their durations; None if the total weight is 0.
 
-    Percentiles follow the nearest-rank rule: the smallest value such that values not above it weigh at least
-    so many per cent of the whole. It is always a value that was seen, never one in between.
-    Source: docs/results.md. Raises KeyError for a word that is no statistic.
+    Percentiles follow the nearest-rank rule: the smallest value such that the values up to it have at least that
+    percentage of the total weight. So a percentile is always an observed value, never an interpolated one.
+    Source: docs/results.md. Raises KeyError for an unknown statistic.
     """
-    whole = sum(weights)
-    if not whole:
+    total_weight = sum(weights)
+    if not total_weight:
         return None
     if stat == "mean":
-        return Fraction(sum(map(mul, values, weights)), whole)
+        return Fraction(sum(map(mul, values, weights)), total_weight)
     if stat == "total":
         return Fraction(sum(values))
-    if stat in {"min", "max"}:
-        return Fraction((min if stat == "min" else max)(compress(values, weights)))
-    in_order = sorted(zip(values, weights, strict=True))
-    wanted = -(-PERCENTILES[stat] * whole // 100)
-    return Fraction(in_order[bisect_left(list(accumulate(weight for _, weight in in_order)), wanted)][0])
+    if stat == "min":
+        return Fraction(min(compress(values, weights)))
+    if stat == "max":
+        return Fraction(max(compress(values, weights)))
+
+    sorted_pairs = sorted(zip(values, weights, strict=True))
+    cumulative_weights = list(accumulate(weight for _, weight in sorted_pairs))
+    index = bisect_left(cumulative_weights, _compute_nearest_rank(stat, total_weight))
+    percentile, _ = sorted_pairs[index]
+    return Fraction(percentile)
 
 
 def of_samples(stat: str, values: Sequence[int]) -> ValueAndCount:
-    """`statistic` of values of equal weight, and their number. A 99th percentile of fewer than 1,000 is left out."""
+    """Compute a statistic of equally weighted values, and count them. A 99th percentile needs 1,000 values."""
     count = len(values)
     if not count or (stat == "p99" and count < P99_NEEDS):
         return None, count
-    if stat in {"mean", "total"}:
-        return Fraction(sum(values), count if stat == "mean" else 1), count
-    if stat in {"min", "max"}:
-        return Fraction((min if stat == "min" else max)(values)), count
-    return Fraction(sorted(values)[-(-PERCENTILES[stat] * count // 100) - 1]), count
+    if stat == "mean":
+        return Fraction(sum(values), count), count
+    if stat == "total":
+        return Fraction(sum(values)), count
+    if stat == "min":
+        return Fraction(min(values)), count
+    if stat == "max":
+        return Fraction(max(values)), count
+
+    rank = _compute_nearest_rank(stat, count)
+    return Fraction(sorted(values)[rank - 1]), count
 
 
-def chosen(samples: Sequence[Sample], cut: SampleFilter) -> list[int]:
-    """The values of the samples that began inside the windows and fit the rest of the cut."""
-    if cut.verb is not None:
-        samples = [sample for sample in samples if sample.verb == cut.verb]
-    if cut.office is not None:
-        samples = [sample for sample in samples if sample.office == cut.office]
+def _compute_nearest_rank(stat: str, total: int) -> int:
+    """Return the percentile's share of `total`, rounded up."""
+    return -(-PERCENTILES[stat] * total // 100)
+
+
+def chosen(samples: Sequence[Sample], sample_filter: SampleFilter) -> list[int]:
+    """Return the values of the samples that began inside the windows and pass the rest of the filter."""
+    if sample_filter.verb is not None:
+        samples = [sample for sample in samples if sample.verb == sample_filter.verb]
+    if sample_filter.office is not None:
+        samples = [sample for sample in samples if sample.office == sample_filter.office]
     return [
         sample.value
-        for first, last in cut.windows  # windows are disjoint, so no sample counts twice
+        for first, last in sample_filter.windows  # windows are disjoint, so no sample counts twice
         for sample in samples
-        if first <= sample.since < last and (not cut.whole or sample.until <= last)
+        if first <= sample.since < last and (not sample_filter.whole or sample.until <= last)
     ]
 
 
 def length(windows: Sequence[Window]) -> Micros:
-    """How long the windows are together."""
+    """Return the total length of the windows."""
     return sum(last - first for first, last in windows)
 
 
 def overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
-    """How much of the span from `first` until `last` lies inside the windows."""
+    """Return how much of the span from `first` until `last` lies inside the windows."""
     return sum(max(0, min(last, end) - max(first, begin)) for begin, end in windows)
 
 
@@ -194,7 +210,7 @@ class BulkFold(ABC):
 
 
 def reader_of(fold: Fold) -> Reader:
-    """How the fold reads a finished run."""
+    """Build the reader through which the fold reads a finished run."""
     if isinstance(fold, BulkFold):
         return fold.watches, fold.read
     return one_by_one(dict.fromkeys(fold.watches, fold.observe))
@@ -220,21 +236,22 @@ class Folds:
         return iter(self._by_kind.values())
 
     def of(self, kind: type[Folded]) -> Folded:
-        """The fold of this kind."""
-        held = self._by_kind.get(kind)
-        if isinstance(held, kind):
-            return held
+        """Return the fold of this kind, creating it if necessary."""
+        existing = self._by_kind.get(kind)
+        if isinstance(existing, kind):
+            return existing
         fold = self._by_kind[kind] = kind()
         self._empty.append(fold)
         return fold
 
     def show(self, records: Iterable[tuple[Micros, Event]], *more: Reader) -> None:
-        """Show the finished run to the folds that have not read it yet, and in the same pass to `more`."""
-        empty, self._empty = self._empty, []
-        show_in_turn(records, [*more, *map(reader_of, empty)])
+        """Feed the finished run to the folds that have not read it yet, and in the same pass to the `more` readers."""
+        empty_folds = self._empty
+        self._empty = []
+        show_in_turn(records, [*more, *map(reader_of, empty_folds)])
 
     def filled(self, kind: type[Folded], records: Iterable[tuple[Micros, Event]]) -> Folded:
-        """The fold of this kind, after it has read the finished run."""
+        """Return the fold of this kind, after it has read the finished run."""
         fold = self.of(kind)
         self.show(records)
         return fold
@@ -245,11 +262,11 @@ MakeRule = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
 
 
 def bind_to_fold(kind: type[Folded], rule: Callable[[Folded, str, SampleFilter], ValueAndCount]) -> MakeRule:
-    """A rule that reads the fold of this kind."""
+    """Bind a rule to the fold of this kind."""
     return lambda folds: partial(rule, folds.of(kind))
 
 
-def _both(
+def _call_both(
     first: Callable[[Micros, Event], None], second: Callable[[Micros, Event], None], now: Micros, event: Event
 ) -> None:
     first(now, event)
@@ -270,7 +287,7 @@ class MetricFold:
         for fold in folds:
             for kind in fold.watches:
                 earlier = self.handlers.get(kind)
-                self.handlers[kind] = partial(_both, earlier, fold.observe) if earlier else fold.observe
+                self.handlers[kind] = partial(_call_both, earlier, fold.observe) if earlier else fold.observe
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -288,5 +305,5 @@ class MetricFold:
         office: OfficeId | None = None,
         whole: bool = False,
     ) -> ValueAndCount:
-        """The statistic over these parts of the run, in the metric's unit, and from how many samples. See `SampleFilter`."""
+        """Compute the statistic in the metric's unit, and its number of samples. See `SampleFilter` for the options."""
         return self._rule(stat, SampleFilter(windows, end, verb, office, whole))

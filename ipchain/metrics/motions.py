@@ -1,11 +1,11 @@
-"""What became of the motions: how long a decision took, who took part, who lost, how often there was none.
+"""Governance metrics: how long a motion took, who voted, who was outvoted, and how often there was no result.
 
-A decision counts from the moment the motion was due at the office that proposes it, in the time of the run, until
-that office knows the result; a motion that was refused is none. One that has no result when the run ends counts with
-the time it has waited, as a lower bound, so that a consortium that never decides cannot look quick. Participation,
-deadlock and adoption are over motions that came to an end.
+The decision time is the run time from when the motion was due at the proposing office until that office knows the
+result. A refused motion does not count. One that has no result when the run ends counts with the time it has waited, as
+a lower bound, so that a consortium that never decides cannot look quick. Participation, deadlock and adoption are
+taken over the motions that ended.
 
-Not here: whether the result follows from the ballots, which a checker judges.
+Whether a result follows from the ballots is judged by a checker, not here.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -21,7 +21,10 @@ from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, Offic
 
 
 class Motion(Struct):
-    """One motion. `outcome` is empty until an office reports it; `known` is when its proposer did."""
+    """One motion. `outcome` is empty until an office reports it; `known` is when its proposer did.
+
+    `entitled` has each office's number of votes, `voted` its choice, and `decided_in` the height of the result.
+    """
 
     proposer: OfficeId
     due: Micros
@@ -64,71 +67,78 @@ class Motions:
             if event.step in self._by_name and event.outcome == "refused":
                 self._by_name[event.step].refused = True
         elif type(event) is OfficeStarted:
-            self._from_disk(now, event)
+            self._note_restart(now, event)
         elif isinstance(event, MotionOpened | BallotTaken | MotionDecided):
             motion = self._by_name.get(event.motion)
             if motion is not None:
-                self._note(now, motion, event)
+                self._update_motion(now, motion, event)
 
     def __iter__(self) -> Iterator[Motion]:
         return (motion for motion in self._by_name.values() if not motion.refused)
 
-    def _note(self, now: Micros, motion: Motion, event: MotionOpened | BallotTaken | MotionDecided) -> None:
+    def _update_motion(self, now: Micros, motion: Motion, event: MotionOpened | BallotTaken | MotionDecided) -> None:
         if type(event) is MotionOpened:
             motion.entitled = dict(event.entitled)
         elif type(event) is BallotTaken:
             motion.voted[event.voter] = event.choice
         elif type(event) is MotionDecided:
-            motion.outcome, motion.decided_in = event.outcome, event.height
+            motion.outcome = event.outcome
+            motion.decided_in = event.height
             if event.office == motion.proposer and motion.known is None:
                 motion.known = now
 
-    def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
+    def _note_restart(self, now: Micros, event: OfficeStarted) -> None:
         """At a restart, count the results that the office had stored but not reported."""
         for motion in self._by_name.values():
             if motion.proposer == event.office and motion.known is None and 0 < motion.decided_in <= event.height:
                 motion.known = now
 
 
-def decision_time(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """From due until the proposing office knows the result, over the motions due inside the windows."""
+def decision_time(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the time from when a motion is due until its proposer knows the result."""
     samples = []
     for motion in motions:
-        until = cut.end if motion.known is None else motion.known
+        until = sample_filter.end if motion.known is None else motion.known
         samples.append(Sample(motion.due, until, until - motion.due))
-    return of_samples(stat, chosen(samples, cut))
+    return of_samples(stat, chosen(samples, sample_filter))
 
 
-def _over_ended(share: Callable[[Motion], Fraction]) -> Callable[[Motions, str, SampleFilter], ValueAndCount]:
-    """A figure over the motions that came to an end, from one share for each."""
+def _build_share_rule(
+    compute_share: Callable[[Motion], Fraction],
+) -> Callable[[Motions, str, SampleFilter], ValueAndCount]:
+    """Build a rule over the motions that ended, from one share for each."""
 
-    def figure(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
+    def rule(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         ended = [motion for motion in motions if motion.outcome]
-        shares = [share(motion) for motion in ended]
-        # Brought to one denominator, so that samples stay whole numbers.
-        common = lcm(*(value.denominator for value in shares))
-        samples = [
-            Sample(motion.due, cut.end if motion.known is None else motion.known, int(value * common))
-            for motion, value in zip(ended, shares, strict=True)
-        ]
-        value, count = of_samples(stat, chosen(samples, cut))
-        return None if value is None else value / common, count
+        shares = [compute_share(motion) for motion in ended]
 
-    return figure
+        # Samples must be integers, so the shares are brought to a common denominator.
+        denominator = lcm(*(share.denominator for share in shares))
+        samples = []
+        for motion, share in zip(ended, shares, strict=True):
+            until = sample_filter.end if motion.known is None else motion.known
+            samples.append(Sample(motion.due, until, int(share * denominator)))
+
+        value, count = of_samples(stat, chosen(samples, sample_filter))
+        if value is None:
+            return None, count
+        return value / denominator, count
+
+    return rule
 
 
-participation: Final = _over_ended(lambda motion: motion.participation)
+participation: Final = _build_share_rule(lambda motion: motion.participation)
 """Votes cast as a share of those entitled, motion by motion."""
 
-deadlock_rate: Final = _over_ended(lambda motion: Fraction(motion.outcome == "lapsed"))
+deadlock_rate: Final = _build_share_rule(lambda motion: Fraction(motion.outcome == "lapsed"))
 """Of the motions that ended, those without a result."""
 
-motions_adopted: Final = _over_ended(lambda motion: Fraction(motion.outcome == "adopted"))
+motions_adopted: Final = _build_share_rule(lambda motion: Fraction(motion.outcome == "adopted"))
 """Of the motions that ended, those that were adopted."""
 
 
 class Record(Struct):
-    """One office over the motions that ended: on how many it could vote, voted, said yes or no, and then lost."""
+    """Counts of the ended motions on which an office was `entitled`, `voted`, chose yes or no (`sided`), and `lost`."""
 
     entitled: int = 0
     voted: int = 0
@@ -137,27 +147,36 @@ class Record(Struct):
 
 
 def records_of(motions: Iterable[Motion]) -> dict[OfficeId, Record]:
-    """The record of each office. A yes loses unless the motion is adopted, and a no loses if it is."""
+    """Build each office's voting record. A yes loses unless the motion is adopted, and a no loses if it is."""
     records: dict[OfficeId, Record] = {}
     for motion in motions:
-        for office in motion.entitled if motion.outcome else ():
-            record, choice = records.setdefault(office, Record()), motion.voted.get(office)
+        if not motion.outcome:
+            continue
+        losing_choice = "no" if motion.outcome == "adopted" else "yes"
+        for office in motion.entitled:
+            choice = motion.voted.get(office)
+            record = records.setdefault(office, Record())
             record.entitled += 1
             record.voted += choice is not None
             record.sided += choice in {"yes", "no"}
-            record.lost += choice == ("no" if motion.outcome == "adopted" else "yes")
+            record.lost += choice == losing_choice
     return records
 
 
-def losing_share(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Of each office's yes and no ballots, those that lost; the statistic is over the offices."""
-    records = records_of(motion for motion in motions if cut.covers(motion.due))
-    asked = [one for office, one in records.items() if one.sided and cut.office in {None, office}]
-    shares = [Fraction(one.lost, one.sided) for one in asked]
-    if not shares:
+def losing_share(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices."""
+    records = records_of(motion for motion in motions if sample_filter.covers(motion.due))
+    selected = [record for office, record in records.items() if record.sided and sample_filter.office in {None, office}]
+    if not selected:
         return None, 0
-    value = max(shares) if stat == "max" else min(shares) if stat == "min" else sum(shares, Fraction(0)) / len(shares)
-    return value, sum(one.sided for one in asked)
+
+    shares = [Fraction(record.lost, record.sided) for record in selected]
+    ballot_count = sum(record.sided for record in selected)
+    if stat == "max":
+        return max(shares), ballot_count
+    if stat == "min":
+        return min(shares), ballot_count
+    return sum(shares, Fraction(0)) / len(shares), ballot_count
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
