@@ -1,4 +1,4 @@
-"""Finds the conflicting marks that both stand in one register at the end of a run."""
+"""Finds pairs of conflicting trade marks that are both live in one register at the end of a run."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -13,6 +13,7 @@ from ipchain.rights.actions import IMPORT, Correct, Import, Register
 from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
 from ipchain.rights.entry_reader import read
 from ipchain.rights.register import Registers
+from ipchain.rights.right import Right
 from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import neighbours_of
@@ -36,24 +37,32 @@ def coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
     """Return one row for each later mark and office."""
     profiles = {office.code: office.legal for office in scenario.offices}
     run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
-    words = list(filter(None, map(_words_of, run.entries)))
-    # Two existing marks stood side by side before the run; only a new one is news.
-    if len(set(words)) == len(words) and (not words or set(words).isdisjoint(_imported_words(run.entries))):
+
+    # Only a mark filed or corrected in the run counts: two imported marks already coexisted before it.
+    words = list(filter(None, map(_read_words, run.entries)))
+    if not words:
         return ()
-    for _ in run:
+    new_words = set(words)
+    has_duplicates = len(new_words) != len(words)
+    if not has_duplicates and new_words.isdisjoint(_list_imported_words(run.entries)):
+        return ()
+
+    for _ in run:  # execute all entries
         pass
-    today = max(run.registers.today, legal_calendar(scenario.calendar, records).on(records[-1][0]))
-    return tuple(pair for office in profiles for pair in _at(office, run.registers, today, set(words)))
+    last_day = legal_calendar(scenario.calendar, records).on(records[-1][0])
+    today = max(run.registers.today, last_day)
+    return tuple(pair for office in profiles for pair in _find_pairs(office, run.registers, today, new_words))
 
 
-def _imported_words(entries: Sequence[EntryExecuted]) -> Iterator[str]:
+def _list_imported_words(entries: Sequence[EntryExecuted]) -> Iterator[str]:
     for entry in entries:
         action = read(SignedTransaction(entry.body, entry.signature)).action if entry.verb == IMPORT else None
         if isinstance(action, Import):
             yield from (normalise_mark(holding.words) for holding in action.holdings)
 
 
-def _words_of(entry: EntryExecuted) -> str:
+def _read_words(entry: EntryExecuted) -> str:
+    """Return the normalised words of the mark that the entry files or corrects; empty for any other entry."""
     match read(SignedTransaction(entry.body, entry.signature)).action:
         case Register(words=words) | Correct(field="words", value=words):
             return normalise_mark(words)
@@ -61,15 +70,21 @@ def _words_of(entry: EntryExecuted) -> str:
             return ""
 
 
-def _at(office: OfficeId, registers: Registers, today: date, words: set[str]) -> Iterator[CoexistingMarks]:
+def _find_pairs(office: OfficeId, registers: Registers, today: date, words: set[str]) -> Iterator[CoexistingMarks]:
+    """Yield each mark with one of these words that conflicts with an earlier mark in the office's register."""
     index = MarkIndex({office}, registers.right)
-    held = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
-    new = (right for right in held if normalise_mark(right.words) in words)
-    for right in sorted(new, key=lambda right: index.rank(right, office, today) or date.max):
+    registered = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
+    candidates = (right for right in registered if normalise_mark(right.words) in words)
+    for right in sorted(candidates, key=lambda right: index.rank(right, office, today) or date.max):
         if earlier := index.earlier(right, office, today):
-            mine, theirs = (
-                one.classes_in(part) if (part := one.part(office, today)) else one.scope for one in (right, earlier)
-            )
-            classes = tuple(number for number in mine if number in theirs)
-            yield CoexistingMarks(office, right.id, earlier.id, right.words, classes)
+            later_classes = _list_classes(right, office, today)
+            earlier_classes = _list_classes(earlier, office, today)
+            common_classes = tuple(number for number in later_classes if number in earlier_classes)
+            yield CoexistingMarks(office, right.id, earlier.id, right.words, common_classes)
         index.add(right)
+
+
+def _list_classes(right: Right, office: OfficeId, today: date) -> Sequence[int]:
+    """List the right's Nice classes in this register, or all its classes if it has no part there."""
+    part = right.part(office, today)
+    return right.classes_in(part) if part else right.scope

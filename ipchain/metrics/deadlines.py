@@ -1,22 +1,22 @@
-"""Deadline survival: claims that meet the statutory limit with the delay of consensus, by those that would without.
+"""Measures deadline survival: of the claims that are in time without delay, how many still are after consensus.
 
-Four sorts of claim have a limit that the profile or a treaty states:
-- `priority`: a filing that claims an earlier one, 6 or 12 months from it with the last day (Paris Convention Art. 4);
-- `opposition`: an opposition, within the office's window;
-- `renewal`: a renewal, before the end of the paid term, or of the grace where the office has one;
-- `refusal`: an office's refusal of an extension, its Madrid refusal months from the request with the last day.
+Four kinds of claim have a time limit that the office's profile or a treaty states:
+- `priority`: a filing that claims an earlier one, 6 or 12 months from it, last day included (Paris Convention Art. 4);
+- `opposition`: an opposition, within the office's opposition period;
+- `renewal`: a renewal, before the end of the paid term, or of the grace period where the office has one;
+- `refusal`: an office's refusal of an extension, within its Madrid refusal period from the request, last day included.
 
-Without delay a claim is made on the legal date on which it was due; with it, on the date on which its own office made
-it final, or from which it counts under `dated_by: receipt`. A claim refused for another reason than time is none; one
-that is open when the run ends is left out while it can still be in time. Limits come from the registers right before
-the claim.
+Without delay, a claim is made on the legal date on which it was due. With delay, it is made on the date on which its
+own office made it final, or from which it counts under `dated_by: receipt`. A claim that is refused for a reason other
+than time is not counted. One that is open when the run ends is left out while it can still be in time. Time limits are
+read from the registers right before the claim.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from enum import Enum
 from fractions import Fraction
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 
@@ -41,7 +41,7 @@ _ONE_DAY: Final = timedelta(days=1)
 
 
 class Sort(Enum):
-    """The sorts of claim."""
+    """The kinds of claim that have a time limit."""
 
     PRIORITY = "priority"
     OPPOSITION = "opposition"
@@ -49,17 +49,17 @@ class Sort(Enum):
     REFUSAL = "refusal"
 
 
-_TOO_LATE: Final[Mapping[Sort, frozenset[str]]] = {
+_LATENESS_REASONS: Final[Mapping[Sort, frozenset[str]]] = {
     Sort.PRIORITY: frozenset({"priority-too-late"}),
     Sort.OPPOSITION: frozenset({"window-closed"}),
     Sort.RENEWAL: frozenset({"life-cycle"}),
     Sort.REFUSAL: frozenset(),
 }
-"""Refusals that are about time. A renewal after the end finds a right that is over."""
+"""The refusals that mean that a time limit was missed. A late renewal finds a right that has already ended."""
 
 
 class Claim(Struct, frozen=True):
-    """One claim: due on a date, final on a date (None: not when the run ended), in time up to `last` included."""
+    """One claim. `last` is the last day on which it is in time; `final_on` is None if it was open at the end."""
 
     sort: Sort
     office: OfficeId
@@ -80,7 +80,7 @@ class Claim(Struct, frozen=True):
 
 
 class Survival(Struct, frozen=True):
-    """Of `without` claims that would be in time without delay, so many are in time with it; 0 <= met <= without."""
+    """`without` claims would be in time without delay, and `met` of them are in time with it."""
 
     met: int
     without: int
@@ -92,9 +92,25 @@ class Survival(Struct, frozen=True):
 
 
 def survival(claims: Sequence[Claim]) -> Survival:
-    """How many of the claims that were in time when due were still in time when final."""
-    possible = [claim for claim in claims if claim.in_time_without_delay]
-    return Survival(sum(claim.in_time for claim in possible), len(possible))
+    """Count the claims that were in time when due, and those of them that were still in time when final."""
+    timely_claims = [claim for claim in claims if claim.in_time_without_delay]
+    return Survival(sum(claim.in_time for claim in timely_claims), len(timely_claims))
+
+
+class _Deadline(NamedTuple):
+    sort: Sort
+    last_day: date
+
+
+class _RequestDates(NamedTuple):
+    """When requests were due and became final, and the calendar that turns these moments into legal dates."""
+
+    due_at: Mapping[tuple[OfficeId, str], Micros]
+    """By office and reference."""
+    final_at: Mapping[str, Micros]
+    """By entry: when its own office executed it."""
+    calendar: LegalCalendar
+    end_of_run: date
 
 
 def claims_of(
@@ -104,68 +120,108 @@ def claims_of(
     calendar: LegalCalendar,
     profiles: Mapping[OfficeId, LegalProfile],
 ) -> tuple[Claim, ...]:
-    """Every claim with a limit in a run; first those on the ledger in its order, then those still open at the end.
+    """Find every claim with a time limit: those on the ledger in its order, then those still open at the end.
 
-    Replays the run to its end.
+    This replays the run to its end.
     """
-    due: dict[tuple[OfficeId, str], Micros] = {}
-    decided: dict[str, Micros] = {}
-    end: Micros = 0
-    for end, event in records:
-        if type(event) is Requested:
-            due.setdefault((event.office, event.request), event.due)
-        elif type(event) is EntryExecuted and event.office == event.signer:
-            decided.setdefault(event.entry, end)
-    claims: list[Claim] = []
+    dates = _read_request_dates(records, calendar)
     laws = laws_of(profiles)
+    claims: list[Claim] = []
+
     on_ledger: set[tuple[OfficeId, str]] = set()
     for entry in run:
         on_ledger.add((entry.signer, entry.reference))
-        reading = run.reading
-        if entry.outcome == "repeated" or not is_ordinal(reading.legal_date):
-            continue
-        found = _limit(reading.action, entry.signer, run.registers, laws) if reading.action is not None else None
-        if found is None:
-            continue
-        sort, last = found
-        asked = due.get((entry.signer, entry.reference))
-        # An entry that no client requested has only its office's date, bounded by its block.
-        own = min(reading.legal_date, run.registers.latest_day)
-        due_on = calendar.on(asked) if asked is not None else date.fromordinal(own)
-        final = decided.get(entry.entry)
-        final_on = None if final is None else calendar.on(final)
-        law = laws.get(entry.signer)
-        by_receipt = law is not None and law.dated_by.model == "receipt" and sort is not Sort.REFUSAL
-        if final_on is not None and law is not None and (by_receipt or law.has(LEDGER_DAY)):
-            counted = counts_from(reading, law, max(run.registers.today, date.fromordinal(own)))
-            final_on = final_on if isinstance(counted, str) else counted
-        takes_effect = entry.outcome in TAKES_EFFECT and not entry.reason
-        is_late = entry.reason in _TOO_LATE[sort] or entry.reason == "receipt-too-old"
-        if not takes_effect and (not is_late or (final_on or calendar.on(end)) <= last):
-            continue
-        if final_on is not None or calendar.on(end) > last:
-            claims.append(Claim(sort, entry.signer, entry.right, due_on, final_on, last))
-    for step in steps:
-        act = step.act
-        if not isinstance(act, acts.Register | acts.Simple) or (act.at_office, step.id) in on_ledger:
-            continue
-        asked = due.get((act.at_office, step.id))
-        law = laws.get(act.at_office)
-        found = _open_limit(step, run.registers, law) if law else None
-        if asked is None or law is None or found is None:
-            continue
-        limit = (law.dated_by.at_most or USUAL_LIMIT) if law.dated_by.model == "receipt" else Term()
-        if calendar.on(end) > max(found[1], add_term(calendar.on(asked), limit)):
-            claims.append(Claim(found[0], act.at_office, act.right, calendar.on(asked), None, found[1]))
+        if claim := _find_ledger_claim(entry, run, laws, dates):
+            claims.append(claim)
+
+    open_claims = (_find_open_claim(step, on_ledger, run, laws, dates) for step in steps)
+    claims.extend(claim for claim in open_claims if claim is not None)
     return tuple(claims)
 
 
+def _read_request_dates(records: Iterable[tuple[Micros, Event]], calendar: LegalCalendar) -> _RequestDates:
+    due_at: dict[tuple[OfficeId, str], Micros] = {}
+    final_at: dict[str, Micros] = {}
+    now: Micros = 0
+    for now, event in records:
+        if type(event) is Requested:
+            due_at.setdefault((event.office, event.request), event.due)
+        elif type(event) is EntryExecuted and event.office == event.signer:
+            final_at.setdefault(event.entry, now)
+    return _RequestDates(due_at, final_at, calendar, end_of_run=calendar.on(now))
+
+
+def _find_ledger_claim(
+    entry: EntryExecuted, run: Replay, laws: Mapping[OfficeId, OfficeLaw], dates: _RequestDates
+) -> Claim | None:
+    """Return the claim that the replay's current entry makes; None if it makes none that counts."""
+    reading = run.reading
+    if entry.outcome == "repeated" or not is_ordinal(reading.legal_date) or reading.action is None:
+        return None
+    deadline = _find_deadline(reading.action, entry.signer, run.registers, laws)
+    if deadline is None:
+        return None
+    sort, last_day = deadline
+
+    # An entry that no client requested has only its office's date, bounded by its block.
+    entry_date = date.fromordinal(min(reading.legal_date, run.registers.latest_day))
+    due_at = dates.due_at.get((entry.signer, entry.reference))
+    due_on = entry_date if due_at is None else dates.calendar.on(due_at)
+
+    final_at = dates.final_at.get(entry.entry)
+    final_on = None if final_at is None else dates.calendar.on(final_at)
+    law = laws[entry.signer]
+    is_dated_by_receipt = law.dated_by.model == "receipt" and sort is not Sort.REFUSAL
+    if final_on is not None and (is_dated_by_receipt or law.has(LEDGER_DAY)):
+        date_or_refusal = counts_from(reading, law, max(run.registers.today, entry_date))
+        if not isinstance(date_or_refusal, str):
+            final_on = date_or_refusal
+
+    is_past_deadline = (final_on or dates.end_of_run) > last_day
+    takes_effect = entry.outcome in TAKES_EFFECT and not entry.reason
+    is_refused_as_late = entry.reason in _LATENESS_REASONS[sort] or entry.reason == "receipt-too-old"
+    if not takes_effect and not (is_refused_as_late and is_past_deadline):
+        return None
+    if final_on is None and not is_past_deadline:
+        return None
+    return Claim(sort, entry.signer, entry.right, due_on, final_on, last_day)
+
+
+def _find_open_claim(
+    step: Step,
+    on_ledger: set[tuple[OfficeId, str]],
+    run: Replay,
+    laws: Mapping[OfficeId, OfficeLaw],
+    dates: _RequestDates,
+) -> Claim | None:
+    """Return the claim of a step that never reached the ledger, if it can no longer be in time."""
+    act = step.act
+    if not isinstance(act, acts.Register | acts.Simple) or (act.at_office, step.id) in on_ledger:
+        return None
+    law = laws.get(act.at_office)
+    if law is None:
+        return None
+    deadline = _find_step_deadline(step, run.registers, law)
+    due_at = dates.due_at.get((act.at_office, step.id))
+    if deadline is None or due_at is None:
+        return None
+
+    # An office that dates by receipt can still enter the claim with its original date for some time.
+    due_on = dates.calendar.on(due_at)
+    backdating_limit = (law.dated_by.at_most or USUAL_LIMIT) if law.dated_by.model == "receipt" else Term()
+    if dates.end_of_run <= max(deadline.last_day, add_term(due_on, backdating_limit)):
+        return None
+    return Claim(deadline.sort, act.at_office, act.right, due_on, None, deadline.last_day)
+
+
 def keep_for_claims(run: Replay, steps: Iterable[Step]) -> None:
-    """Leave out the entries that `claims_of` does not need; without claims, all."""
-    asking = (step for step in steps if step.verb in {"oppose", "renew"} or getattr(step.act, "priority_of", None))
-    run.keep_only(
-        {name for step in asking for name in (step.right, getattr(step.act, "priority_of", "")) if name}, _is_claim
-    )
+    """Drop from the replay the entries that `claims_of` does not need, which are all if there is no claim."""
+    right_ids: set[str] = set()
+    for step in steps:
+        priority_of = getattr(step.act, "priority_of", "")
+        if step.verb in {"oppose", "renew"} or priority_of:
+            right_ids.update(right_id for right_id in (step.right, priority_of) if right_id)
+    run.keep_only(right_ids, _is_claim)
 
 
 def _is_claim(action: Action) -> bool:
@@ -176,55 +232,66 @@ def _is_claim(action: Action) -> bool:
             return type(action) is Register and bool(action.priority_of)
 
 
-def _limit(
+def _find_deadline(
     action: Action, office: OfficeId, registers: Registers, laws: Mapping[OfficeId, OfficeLaw]
-) -> tuple[Sort, date] | None:
-    """What sort of claim the act is, and its last day, by the registers right before it; None: no claim, no limit."""
+) -> _Deadline | None:
+    """Find the action's deadline in the registers right before it; None if it is no claim or has no time limit."""
     if office not in laws:
         return None
     match action:
         case Register():
-            return _priority(registers, action.priority_of, action.kind, laws[office])
+            return _find_priority_deadline(registers, action.priority_of, action.kind, laws[office])
         case Oppose() | Renew():
-            return _at_part(action, office, registers)
+            return _find_part_deadline(action, office, registers)
         case Answer() if not action.accept:
-            right = registers.right(RightId(action.right))
-            asked = right.designation(office) if right is not None else None
-            months = laws[office].value("madrid.refusal_months")
-            if asked is not None and asked.route:
-                last = last_day_to_refuse(asked, laws[office])
-            else:
-                last = add_term(asked.asked_on, Term(months=months)) if asked and months else None
-            return None if last is None else (Sort.REFUSAL, last)
+            return _find_refusal_deadline(action, office, registers, laws[office])
         case _:
             return None
 
 
-def _priority(registers: Registers, earlier: RightId | None, kind: str, law: OfficeLaw) -> tuple[Sort, date] | None:
-    held = registers.right(RightId(earlier)) if earlier else None
-    known = next((one for one in Kind if one.value == kind), None)
-    period = to_claim_priority(held.kind, held.filed_on, known, law) if held and known else None
-    return (Sort.PRIORITY, period.last_day) if period and period.last_day else None
+def _find_refusal_deadline(answer: Answer, office: OfficeId, registers: Registers, law: OfficeLaw) -> _Deadline | None:
+    right = registers.right(RightId(answer.right))
+    designation = right.designation(office) if right is not None else None
+    months = law.value("madrid.refusal_months")
+    if designation is None:
+        return None
+    if designation.route:
+        last_day = last_day_to_refuse(designation, law)
+    else:
+        last_day = add_term(designation.asked_on, Term(months=months)) if months else None
+    return None if last_day is None else _Deadline(Sort.REFUSAL, last_day)
 
 
-def _at_part(action: Oppose | Renew, office: OfficeId, registers: Registers) -> tuple[Sort, date] | None:
+def _find_priority_deadline(
+    registers: Registers, earlier_id: RightId | None, kind_name: str, law: OfficeLaw
+) -> _Deadline | None:
+    earlier_right = registers.right(RightId(earlier_id)) if earlier_id else None
+    later_kind = next((kind for kind in Kind if kind.value == kind_name), None)
+    if not earlier_right or not later_kind:
+        return None
+    period = to_claim_priority(earlier_right.kind, earlier_right.filed_on, later_kind, law)
+    return _Deadline(Sort.PRIORITY, period.last_day) if period and period.last_day else None
+
+
+def _find_part_deadline(action: Oppose | Renew, office: OfficeId, registers: Registers) -> _Deadline | None:
+    """Find the last day to oppose or renew the right's part in this office's register."""
     right = registers.right(RightId(action.right))
     part = right.part(office, date.min) if right is not None else None
     if part is None:
         return None
     if isinstance(action, Oppose):
-        return None if part.opposable_until is None else (Sort.OPPOSITION, part.opposable_until - _ONE_DAY)
-    ends = part.grace_until or part.expires_on
-    return None if ends is None else (Sort.RENEWAL, ends - _ONE_DAY)
+        return None if part.opposable_until is None else _Deadline(Sort.OPPOSITION, part.opposable_until - _ONE_DAY)
+    ends_on = part.grace_until or part.expires_on
+    return None if ends_on is None else _Deadline(Sort.RENEWAL, ends_on - _ONE_DAY)
 
 
-def _open_limit(step: Step, registers: Registers, law: OfficeLaw) -> tuple[Sort, date] | None:
-    """The limit of a step that never reached the ledger, by the registers at the end."""
+def _find_step_deadline(step: Step, registers: Registers, law: OfficeLaw) -> _Deadline | None:
+    """Find the deadline of a step that never reached the ledger, in the registers at the end of the run."""
     act = step.act
     if isinstance(act, acts.Register):
-        return _priority(registers, act.priority_of, act.kind.value, law)
+        return _find_priority_deadline(registers, act.priority_of, act.kind.value, law)
     if isinstance(act, acts.Simple) and step.verb == "oppose":
-        return _at_part(Oppose(act.right, PartyId(""), ""), act.at_office, registers)
+        return _find_part_deadline(Oppose(act.right, PartyId(""), ""), act.at_office, registers)
     if isinstance(act, acts.Simple) and step.verb == "renew":
-        return _at_part(Renew(act.right), act.at_office, registers)
+        return _find_part_deadline(Renew(act.right), act.at_office, registers)
     return None

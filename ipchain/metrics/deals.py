@@ -1,9 +1,9 @@
-"""How deals end: completed, failed, or half-done.
+"""Tracks how deals end. A deal is a group of steps that should take effect together.
 
-A deal is completed when every step of it is final and failed when none is; both are atomic. It is half-done as soon as
-one step is final and another was refused, and open while a step is undecided and nothing speaks against a whole.
+A deal is completed when all its steps are final and failed when none is; both endings are atomic. It is half-done as
+soon as one step is final and another was refused. Otherwise it is open while a step is undecided.
 
-Not here: a mechanism that would make deals atomic; the offices of a run decide one by one.
+This module only observes. Nothing makes a deal atomic: the offices of a run decide its steps one by one.
 """
 
 from collections.abc import Mapping
@@ -18,7 +18,11 @@ Ending = Literal["completed", "failed", "half-done", "open"]
 
 
 class DealSeen(Struct, frozen=True):
-    """One deal: each step's outcome and reason (empty while undecided), and when its last step was decided."""
+    """The state of one deal.
+
+    `steps` has the id, outcome and reason of each step; the last two are empty while it is undecided. `decided_at` is
+    the time of the latest decision.
+    """
 
     deal: str
     ending: Ending
@@ -27,49 +31,56 @@ class DealSeen(Struct, frozen=True):
 
 
 class Deals:
-    """Folds the events of a run."""
+    """Collects the deals of a run and the decisions on their steps."""
 
-    __slots__ = ("_deals", "_decided")
+    __slots__ = ("_deals", "_decisions")
     watches: Final[tuple[type[Event], ...]] = (DealAnnounced, StepDecided)
 
     def __init__(self) -> None:
         self._deals: dict[str, tuple[str, ...]] = {}
-        self._decided: dict[str, tuple[Micros, StepDecided]] = {}
+        self._decisions: dict[str, tuple[Micros, StepDecided]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Process one event."""
         if type(event) is DealAnnounced:
             self._deals[event.deal] = event.steps
         elif type(event) is StepDecided:
-            self._decided.setdefault(event.step, (now, event))
+            self._decisions.setdefault(event.step, (now, event))
 
     @property
     def decisions(self) -> Mapping[str, tuple[Micros, StepDecided]]:
         """The first decision of every step, with its moment."""
-        return self._decided
+        return self._decisions
 
     def seen(self, deal: str) -> DealSeen | None:
-        """The state of the deal; None if it was not announced."""
+        """Return the state of the deal; None if it was not announced."""
         steps = self._deals.get(deal)
         if steps is None:
             return None
-        found = [self._decided.get(step) for step in steps]
-        told = tuple(
-            (step, one[1].outcome if one else "", one[1].reason if one else "")
-            for step, one in zip(steps, found, strict=True)
-        )
-        moments = [one[0] for one in found if one]
-        return DealSeen(deal, _ending([outcome for _, outcome, _ in told]), told, max(moments, default=None))
+
+        step_results = []
+        decision_times = []
+        for step in steps:
+            if step in self._decisions:
+                decided_at, decision = self._decisions[step]
+                step_results.append((step, decision.outcome, decision.reason))
+                decision_times.append(decided_at)
+            else:
+                step_results.append((step, "", ""))
+
+        ending = _classify_ending([outcome for _, outcome, _ in step_results])
+        return DealSeen(deal, ending, tuple(step_results), max(decision_times, default=None))
 
     def all(self) -> tuple[DealSeen, ...]:
-        """Every deal, in the order of the file."""
-        return tuple(seen for deal in self._deals if (seen := self.seen(deal)) is not None)
+        """Return the state of every deal, in the order of the scenario file."""
+        statuses = map(self.seen, self._deals)
+        return tuple(status for status in statuses if status is not None)
 
 
-def _ending(outcomes: list[str]) -> Ending:
-    done, refused = outcomes.count("final"), outcomes.count("refused")
-    if done and refused:
+def _classify_ending(outcomes: list[str]) -> Ending:
+    final_count = outcomes.count("final")
+    if final_count and "refused" in outcomes:
         return "half-done"
     if "" in outcomes:
         return "open"
-    return "completed" if done == len(outcomes) else "failed"
+    return "completed" if final_count == len(outcomes) else "failed"

@@ -1,7 +1,8 @@
-"""Rights that lapsed by delay, and royalties for the time after a right.
+"""Metrics on rights that lapsed by delay, and on royalties charged for the time after a right has ended.
 
-A right has lapsed by delay if it has ended by the calendar, although a renewal or a fee was handed in on a day on which
-the register would have taken it. One that still waits, and can count from its day of receipt, is not counted yet.
+A right has lapsed by delay if its term has run out, although a renewal or a fee was submitted on a day on which the
+register would have accepted it. A request that is still pending, and can count from its date of receipt, is not counted
+yet.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -33,32 +34,32 @@ from ipchain.scenario.parts import neighbours_of
 from ipchain.scenario.sections.steps import WORDS, Pay, Step
 from ipchain.trace import CalendarJumped, DutyShown, EntryExecuted, Event, Requested, RunEnded
 
-_VERBS: Final = frozenset({"renew", "pay"})
+_MAINTENANCE_VERBS: Final = frozenset({"renew", "pay"})
 
 
 class Upkeep(BulkFold):
-    """The requests that keep a right alive, and what it takes to replay the ledger."""
+    """Collects the renewals and fee payments that maintain a right, and the events needed to replay the ledger."""
 
     watches: Final[tuple[type[Event], ...]] = (Requested, CalendarJumped, RunEnded, *WATCHED)
 
     def __init__(self) -> None:
         self.scenario: Scenario | None = None
         self._records: list[tuple[Micros, Event]] = []
-        self._seen: set[str] = set()
-        self._asked: dict[tuple[OfficeId, str], Requested] = {}
+        self._seen_entries: set[str] = set()
+        self._requests: dict[tuple[OfficeId, str], Requested] = {}
         self._outcomes: dict[tuple[OfficeId, str], str] = {}
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
-        """Keep one copy of each entry."""
+        """Keep the maintenance requests, and one copy of each entry."""
         for record in records:
             event = record[1]
             if type(event) is Requested:
-                if event.verb in _VERBS:
-                    self._asked.setdefault((event.office, event.request), event)
+                if event.verb in _MAINTENANCE_VERBS:
+                    self._requests.setdefault((event.office, event.request), event)
             elif type(event) is not EntryExecuted:
                 self._records.append(record)
-            elif event.entry not in self._seen:
-                self._seen.add(event.entry)
+            elif event.entry not in self._seen_entries:
+                self._seen_entries.add(event.entry)
                 self._records.append(record)
                 self._outcomes.setdefault((event.signer, event.reference), event.outcome)
 
@@ -67,55 +68,76 @@ class Upkeep(BulkFold):
         """By office and right: when a request for it was due, and whether it lapsed by delay."""
         assert self.scenario is not None
         steps = {step.id: step for step in self.scenario.steps}
-        asked = [one for one in self._asked.values() if _keeps_alive(steps.get(one.request))]
-        found = {(one.office, one.right): (one.due, False) for one in asked}
-        failed = [one for one in asked if self._outcomes.get((one.office, one.request)) not in TAKES_EFFECT]
-        return found | {(one.office, one.right): (one.due, True) for one in self._too_late(failed, steps)}
+        requests = [request for request in self._requests.values() if _maintains_right(steps.get(request.request))]
+        failed = [
+            request for request in requests if self._outcomes.get((request.office, request.request)) not in TAKES_EFFECT
+        ]
 
-    def _too_late(self, failed: Sequence[Requested], steps: Mapping[str, Step]) -> Iterator[Requested]:
+        parts = {(request.office, request.right): (request.due, False) for request in requests}
+        for request in self._find_lapsed_by_delay(failed, steps):
+            parts[request.office, request.right] = (request.due, True)
+        return parts
+
+    def _find_lapsed_by_delay(self, failed: Sequence[Requested], steps: Mapping[str, Step]) -> Iterator[Requested]:
+        """Yield the failed requests that were submitted in time, and whose right has lapsed."""
         scenario = self.scenario
         if not failed or scenario is None:
             return
+
         profiles = {office.code: office.legal for office in scenario.offices}
         run = replay(self._records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
-        for _ in run:
+        for _ in run:  # execute all entries
             pass
         calendar = legal_calendar(scenario.calendar, self._records)
         last_day = max(calendar.on(self._records[-1][0]), run.registers.today)
-        for one in failed:
-            step, law = steps.get(one.request), profiles[one.office]
-            day = (step.received_on if step else None) or calendar.on(one.due)
-            waits = (one.office, one.request) not in self._outcomes and law.has(clauses.DUTIES)
-            if (
-                waits
-                and law.dated_by.model == "receipt"
-                and add_term(day, law.dated_by.at_most or USUAL_LIMIT) >= last_day
-            ):
+
+        for request in failed:
+            step = steps.get(request.request)
+            profile = profiles[request.office]
+            received_on = (step.received_on if step else None) or calendar.on(request.due)
+
+            is_pending = (request.office, request.request) not in self._outcomes
+            if is_pending and profile.has(clauses.DUTIES) and profile.dated_by.model == "receipt":
+                can_count_until = add_term(received_on, profile.dated_by.at_most or USUAL_LIMIT)
+                if can_count_until >= last_day:
+                    continue
+
+            build_action = WORDS[step.verb].action if step else None
+            action = build_action(step.act) if step and build_action else Renew(RightId(request.right))
+            if not _has_lapsed(run.registers, request, last_day):
                 continue
-            action_of = WORDS[step.verb].action if step else None
-            action = action_of(step.act) if step and action_of else Renew(RightId(one.right))
-            if _has_run_out(run.registers, one, last_day) and _was_in_time(run.registers, one.office, action, day):
-                yield one
+            if _was_in_time(run.registers, request.office, action, received_on):
+                yield request
 
 
-def _keeps_alive(step: Step | None) -> bool:
+def _maintains_right(step: Step | None) -> bool:
+    """Return False for the payment of a royalty, which does not keep a right in force."""
     return step is None or not isinstance(step.act, Pay) or step.act.duty != ROYALTY
 
 
-def _has_run_out(registers: Registers, asked: Requested, on: date) -> bool:
-    """At the office that renews an international registration, its designations count too."""
-    right = registers.right(RightId(asked.right))
+def _has_lapsed(registers: Registers, request: Requested, day: date) -> bool:
+    """Return whether the right has lapsed or expired at the request's office by this day.
+
+    At the office that renews an international registration, its designations count too.
+    """
+    right = registers.right(RightId(request.right))
     if right is None:
         return False
-    is_keeper = right.international is not None and right.international.keeper == asked.office
-    parts = (one for one in right.parts_on(on) if one.office == asked.office or (is_keeper and one.shares_term))
-    return any(
-        part.has_lapsed or (part.state in {State.EXPIRED, State.CEASED} and (part.expires_on or date.max) <= on)
-        for part in parts
-    )
+
+    is_keeper = right.international is not None and right.international.keeper == request.office
+    for part in right.parts_on(day):
+        is_renewed_here = part.office == request.office or (is_keeper and part.shares_term)
+        if not is_renewed_here:
+            continue
+        if part.has_lapsed:
+            return True
+        if part.state in {State.EXPIRED, State.CEASED} and (part.expires_on or date.max) <= day:
+            return True
+    return False
 
 
 def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: date) -> bool:
+    """Return whether the register would have accepted the action on this day. This rewinds the right in `registers`."""
     right = registers.right(action.right)
     assert right is not None, action
     registers.put(right.before(day))
@@ -123,30 +145,33 @@ def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: da
     return isinstance(judge(action, case), Entered)
 
 
-def lapsed_by_delay(upkeep: Upkeep, _stat: str, cut: SampleFilter) -> ValueAndCount:
-    """Of the rights for which a renewal or a fee was handed in."""
+def lapsed_by_delay(maintenance: Upkeep, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Count the rights that lapsed by delay, among those for which a renewal or a fee was submitted."""
     lapsed = [
         is_lapsed
-        for (office, _), (due, is_lapsed) in upkeep.parts.items()
-        if cut.office in {None, office} and cut.covers(due)
+        for (office, _), (due, is_lapsed) in maintenance.parts.items()
+        if sample_filter.office in {None, office} and sample_filter.covers(due)
     ]
     return Fraction(sum(lapsed)) if lapsed else None, len(lapsed)
 
 
-def _lapses(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-    """A run that renews nothing does not pay for the fold. Callers of `measure` may pass less than a scenario."""
+def _bind_lapsed_by_delay(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
+    """Bind the rule to its fold, unless the run renews nothing: then the cost of the fold is saved."""
     scenario = folds.scenario
-    if not isinstance(scenario, Scenario) or not (
-        any(one.verb in _VERBS for one in scenario.steps) or any(one.renews for one in scenario.load)
-    ):
-        return lambda _stat, _cut: (None, 0)
-    upkeep = folds.of(Upkeep)
-    upkeep.scenario = scenario
-    return partial(lapsed_by_delay, upkeep)
+    # Callers of `measure` may pass something less than a full scenario.
+    if not isinstance(scenario, Scenario) or not _has_maintenance(scenario):
+        return lambda _stat, _sample_filter: (None, 0)
+    maintenance = folds.of(Upkeep)
+    maintenance.scenario = scenario
+    return partial(lapsed_by_delay, maintenance)
+
+
+def _has_maintenance(scenario: Scenario) -> bool:
+    return any(step.verb in _MAINTENANCE_VERBS for step in scenario.steps) or any(load.renews for load in scenario.load)
 
 
 class Royalties(BulkFold):
-    """The royalties that offices show at the end."""
+    """Collects in `shown` the royalty accounts that offices report at the end of the run."""
 
     __slots__ = ("shown",)
     watches: Final[tuple[type[Event], ...]] = (DutyShown,)
@@ -159,13 +184,14 @@ class Royalties(BulkFold):
         self.shown += (event for _, event in records if type(event) is DutyShown and event.duty == ROYALTY)
 
 
-def charged_after_end(royalties: Royalties, _stat: str, cut: SampleFilter) -> ValueAndCount:
-    """A part of an instalment counts as one."""
-    counts = [-(-one.after_end // (one.amount or 1)) for one in royalties.shown if cut.office in {None, one.office}]
+def charged_after_end(royalties: Royalties, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Count the royalty instalments for the time after the right has ended. A partial instalment counts as one."""
+    accounts = [account for account in royalties.shown if sample_filter.office in {None, account.office}]
+    counts = [-(-account.after_end // (account.amount or 1)) for account in accounts]
     return Fraction(sum(counts)) if counts else None, len(counts)
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "lapsed_by_delay": _lapses,
+    "lapsed_by_delay": _bind_lapsed_by_delay,
     "charged_after_end": bind_to_fold(Royalties, charged_after_end),
 }

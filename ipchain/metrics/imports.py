@@ -1,4 +1,4 @@
-"""The import of existing rights: how long each office took, and how many records were left out."""
+"""Metrics on the import of existing rights: how long each office took, and how many records were left out."""
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
@@ -15,10 +15,11 @@ from ipchain.trace.copies import Copies
 
 
 class OfficeImport(Struct):
-    """One office's import, in records. `waiting` has the size of each entry that no office has executed yet.
+    """The progress of one office's import, counted in records.
 
-    `unreadable` were left out when the files were read, `refused` by the ledger for the reasons `reasons`. `done` is
-    when the office itself had executed its last entry.
+    `waiting` has the size of each entry that no office has executed yet. `unreadable` records were left out when the
+    files were read; `refused` ones by the ledger, for these `reasons`. `height` is that of the last entry, and `done`
+    is when the office itself had executed it.
     """
 
     office: OfficeId
@@ -34,26 +35,26 @@ class OfficeImport(Struct):
 
     @property
     def catch_up_us(self) -> Micros | None:
-        """None unless all that could be read is entered."""
+        """The duration of the import; None unless all readable records were entered."""
         return None if self.done is None or self.refused else self.done - self.began
 
 
 class Imports(BulkFold):
-    """Follows the import of each office."""
+    """Tracks the import of each office."""
 
     __slots__ = ("by_office",)
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, Copies, ImportBegan, OfficeStarted)
-    """`Copies` never stands for an import."""
+    """`Copies` is watched only to spare unpacking it: it never stands for an import."""
 
     def __init__(self) -> None:
         self.by_office: dict[OfficeId, OfficeImport] = {}
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
-        """Imports begin, and offices execute their entries."""
+        """Note the start of each import, and the execution of its entries."""
         for now, event in records:
             if type(event) is EntryExecuted:
                 if event.verb == IMPORT and event.reason not in KEY_FAULTS and event.signer in self.by_office:
-                    _count(self.by_office[event.signer], event)
+                    _count_records(self.by_office[event.signer], event)
                     self._note_end(now, event)
             elif type(event) is OfficeStarted:
                 self._note_end(now, event)
@@ -64,48 +65,60 @@ class Imports(BulkFold):
                 )
 
     def _note_end(self, now: Micros, event: EntryExecuted | OfficeStarted) -> None:
-        one = self.by_office.get(event.office)
-        if one is not None and one.done is None and not one.waiting and event.height >= one.height:
-            one.done = now
+        progress = self.by_office.get(event.office)
+        if progress is None or progress.done is not None:
+            return
+        if not progress.waiting and event.height >= progress.height:
+            progress.done = now
 
 
-def _count(one: OfficeImport, event: EntryExecuted) -> None:
-    size = one.waiting.pop(event.reference, 0)
+def _count_records(progress: OfficeImport, event: EntryExecuted) -> None:
+    size = progress.waiting.pop(event.reference, 0)
     if size:
-        one.height = max(one.height, event.height)
+        progress.height = max(progress.height, event.height)
     if size and event.outcome == "refused":
-        one.refused += size
-        one.reasons[event.reason] = None
+        progress.refused += size
+        progress.reasons[event.reason] = None
     else:
-        one.entered += size
+        progress.entered += size
 
 
-def catch_up_time(imports: Imports, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """One sample for each office; no figure while one of them is incomplete."""
-    times = [one.catch_up_us for one in _chosen(imports, cut)]
-    return (None, 0) if None in times else of_samples(stat, [time or 0 for time in times])
-
-
-def refused_records(imports: Imports, _stat: str, cut: SampleFilter) -> ValueAndCount:
-    """The share of all records; no figure while entries wait for the ledger."""
-    chosen = _chosen(imports, cut)
-    records = sum(one.records for one in chosen)
-    if not records or any(one.waiting for one in chosen):
+def catch_up_time(imports: Imports, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the duration of the imports, one sample per office. None while any of them is incomplete."""
+    durations_us = [progress.catch_up_us for progress in _select_imports(imports, sample_filter)]
+    if None in durations_us:
         return None, 0
-    return Fraction(sum(one.unreadable + one.refused for one in chosen), records), records
+    return of_samples(stat, [duration_us or 0 for duration_us in durations_us])
 
 
-def _chosen(imports: Imports, cut: SampleFilter) -> list[OfficeImport]:
-    """The imports that were under way inside the windows, or over before them all: a warm-up does not hide them."""
+def refused_records(imports: Imports, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the share of records that were unreadable or refused. None while entries wait for the ledger."""
+    selected = _select_imports(imports, sample_filter)
+    record_count = sum(progress.records for progress in selected)
+    if not record_count or any(progress.waiting for progress in selected):
+        return None, 0
+    omitted_count = sum(progress.unreadable + progress.refused for progress in selected)
+    return Fraction(omitted_count, record_count), record_count
+
+
+def _select_imports(imports: Imports, sample_filter: SampleFilter) -> list[OfficeImport]:
     return [
-        one
-        for one in imports.by_office.values()
-        if cut.office in {None, one.office}
-        and any(
-            one.began < last and (last > cut.end or one.done is None or one.done >= first)
-            for first, last in cut.windows
-        )
+        progress
+        for progress in imports.by_office.values()
+        if sample_filter.office in {None, progress.office} and _is_in_windows(progress, sample_filter)
     ]
+
+
+def _is_in_windows(progress: OfficeImport, sample_filter: SampleFilter) -> bool:
+    """Return whether the import was under way inside a window.
+
+    A window that reaches the end of the run also includes earlier imports, so that a warm-up does not hide them.
+    """
+    for first, last in sample_filter.windows:
+        ended_before = progress.done is not None and progress.done < first
+        if progress.began < last and (last > sample_filter.end or not ended_before):
+            return True
+    return False
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

@@ -1,6 +1,6 @@
-"""The legal calendar of a run, from its trace: which date it is at which moment.
+"""Reconstructs the legal calendar of a run from its trace: the legal date at each moment of the run.
 
-A day of the run is a day of the calendar; jumps move the calendar on, and the trace says where to.
+The calendar advances by one day for each day of the run, and by the jumps that the trace records.
 """
 
 from bisect import bisect_right
@@ -30,27 +30,32 @@ class EntryDates:
             self._latest.setdefault(event.height, latest_day(self._start, event.ledger_time))
 
     def latest(self, height: Height) -> int:
-        """The latest date that counts at this height, as an ordinal."""
+        """Return the latest date that an entry at this height can have, as an ordinal."""
         return self._latest.get(height, LAST_DAY.toordinal())
 
     def counted(self, height: Height, legal_date: int) -> date | None:
-        """The effective date of an entry; None if its date is invalid."""
-        return date.fromordinal(min(legal_date, self.latest(height))) if is_ordinal(legal_date) else None
+        """Return the effective date of an entry; None if its date is invalid."""
+        if not is_ordinal(legal_date):
+            return None
+        return date.fromordinal(min(legal_date, self.latest(height)))
 
 
 class LegalCalendar(Struct, frozen=True):
-    """`marks` are (moment, the date it is from then on), in order; the first is the start of the run."""
+    """The legal dates of a run. `marks` has the moment and the date of its start and of each jump, in order."""
 
     marks: tuple[tuple[Micros, date], ...]
 
     def on(self, moment: Micros) -> date:
-        """The legal date at this moment of the run; the calendar's last day at the latest."""
-        since, day = self.marks[bisect_right(self.marks, moment, key=lambda mark: mark[0]) - 1]
-        gone = moment // DAY - since // DAY
-        return LAST_DAY if gone > (LAST_DAY - day).days else day + timedelta(days=gone)
+        """Return the legal date at this moment of the run, but no later than `LAST_DAY`."""
+        index = bisect_right(self.marks, moment, key=lambda mark: mark[0]) - 1
+        since, day = self.marks[index]
+        elapsed_days = moment // DAY - since // DAY
+        if elapsed_days > (LAST_DAY - day).days:
+            return LAST_DAY
+        return day + timedelta(days=elapsed_days)
 
 
 def legal_calendar(start: date, records: Iterable[tuple[Micros, Event]]) -> LegalCalendar:
-    """The calendar of a run that began on this date."""
+    """Build the calendar of a run that began on this date."""
     jumps = ((now, date.fromisoformat(event.to)) for now, event in records if type(event) is CalendarJumped)
     return LegalCalendar(((0, start), *jumps))

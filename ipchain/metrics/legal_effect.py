@@ -1,11 +1,11 @@
-"""Legal-effect coverage and gap: where a recorded act holds against third parties, and how long after the contract.
+"""Measures where a recorded act has effect against third parties (coverage), and how long after the contract (gap).
 
-Coverage of an act is the offices where it has effect over the offices addressed; an unknown counts as addressed and
-not as effect. The gap at one office is the days of the legal calendar from the contract to the day of effect; beside
-it stands the time of the run from the moment the request was due until that office held its entry.
-Offices speak for themselves at the end of a run; one that is stopped says nothing and is not counted.
+The coverage of an act is the share of the offices addressed at which it has effect. An office where that is unknown
+counts as addressed, but not as effective. The gap at one office is the number of days of the legal calendar from the
+contract to the day of effect. The run time from when the request was due until that office executed it is given too.
+Each office reports the effects at the end of a run; a stopped office reports nothing and is not counted.
 
-Not here: what an act does at an office (`ipchain.rights.legal_effect`), and deals of several acts (`deals`).
+The effect of an act at an office is decided in `ipchain.rights.legal_effect`. Deals of several acts are in `deals`.
 """
 
 from collections.abc import Iterable
@@ -21,10 +21,10 @@ from ipchain.trace import EffectShown, EntryExecuted, Event, Requested
 
 
 class ShownEffect(Struct, frozen=True):
-    """What one office says of one act, with the gap where it has effect.
+    """One office's report (`shown`) on the effect of one act, with the gap if it has effect.
 
-    `gap_days` >= 0 in days of the legal calendar; None without effect. `held_after_us` is the time of the run from the
-    due moment of the request until this office executed the entry; None when it never did.
+    `gap_days` >= 0 is in days of the legal calendar; None without effect. `held_after_us` is the run time from when
+    the request was due until this office executed the entry; None if it never did.
     """
 
     shown: EffectShown
@@ -33,7 +33,7 @@ class ShownEffect(Struct, frozen=True):
 
 
 class Coverage(Struct, frozen=True):
-    """Where an act has effect against third parties, where not, and where the office's file does not say."""
+    """The offices at which an act has effect against third parties, has none, or whose profile does not say."""
 
     act: str
     has: tuple[OfficeId, ...]
@@ -52,61 +52,63 @@ class Coverage(Struct, frozen=True):
 
 
 class LegalEffects:
-    """Folds the events of a run; every figure is about the end of it."""
+    """Collects the offices' reports on legal effect. Every result describes the end of the run."""
 
-    __slots__ = ("_due", "_held", "_shown")
+    __slots__ = ("_due_at", "_executed_at", "_reports")
     watches: Final[tuple[type[Event], ...]] = (EffectShown, EntryExecuted, Requested)
 
     def __init__(self) -> None:
-        self._due: dict[str, Micros] = {}
-        self._held: dict[tuple[OfficeId, str], Micros] = {}
-        self._shown: dict[str, dict[OfficeId, EffectShown]] = {}
+        self._due_at: dict[str, Micros] = {}
+        self._executed_at: dict[tuple[OfficeId, str], Micros] = {}
+        self._reports: dict[str, dict[OfficeId, EffectShown]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Process one event."""
         if type(event) is EntryExecuted:
             if kind_of(event.verb).has_legal_effect:
-                self._held.setdefault((event.office, event.reference), now)
+                self._executed_at.setdefault((event.office, event.reference), now)
         elif type(event) is Requested:
             if kind_of(event.verb).has_legal_effect:
-                self._due.setdefault(event.request, event.due)
+                self._due_at.setdefault(event.request, event.due)
         elif type(event) is EffectShown:
-            self._shown.setdefault(event.act, {}).setdefault(event.office, event)
+            self._reports.setdefault(event.act, {}).setdefault(event.office, event)
 
     def acts(self) -> tuple[str, ...]:
-        """The acts that any office reported, in order of due time."""
-        return tuple(sorted(self._shown, key=lambda act: (self._due.get(act, 0), act)))
+        """List the acts that any office reported, in order of due time."""
+        return tuple(sorted(self._reports, key=lambda act: (self._due_at.get(act, 0), act)))
 
     def of(self, act: str) -> tuple[ShownEffect, ...]:
-        """What the offices say of the act, in the order of their codes."""
-        return tuple(self._gapped(one) for one in self._of(act))
+        """List the offices' reports on the act, in the order of their codes."""
+        return tuple(self._add_gap(report) for report in self._list_reports(act))
 
     def coverage(self, act: str) -> Coverage | None:
-        """The coverage of an act; None if no office reported it."""
-        said = {one.office: one.has_effect for one in self._of(act)}
-        if not said:
+        """Return the coverage of an act; None if no office reported it."""
+        answers = {report.office: report.has_effect for report in self._list_reports(act)}
+        if not answers:
             return None
         return Coverage(
             act,
-            has=tuple(office for office, word in said.items() if word == "yes"),
-            has_not=tuple(office for office, word in said.items() if word == "no"),
-            unknown=tuple(office for office, word in said.items() if word == "unknown"),
+            has=tuple(office for office, answer in answers.items() if answer == "yes"),
+            has_not=tuple(office for office, answer in answers.items() if answer == "no"),
+            unknown=tuple(office for office, answer in answers.items() if answer == "unknown"),
         )
 
-    def _of(self, act: str) -> list[EffectShown]:
-        return sorted(self._shown.get(act, {}).values(), key=lambda one: one.office)
+    def _list_reports(self, act: str) -> list[EffectShown]:
+        return sorted(self._reports.get(act, {}).values(), key=lambda report: report.office)
 
-    def _gapped(self, one: EffectShown) -> ShownEffect:
-        due, held = self._due.get(one.act), self._held.get((one.office, one.act))
-        return ShownEffect(
-            shown=one,
-            gap_days=(date.fromisoformat(one.since) - date.fromisoformat(one.contract_on)).days if one.since else None,
-            held_after_us=None if due is None or held is None else held - due,
-        )
+    def _add_gap(self, report: EffectShown) -> ShownEffect:
+        gap_days = None
+        if report.since:
+            gap_days = (date.fromisoformat(report.since) - date.fromisoformat(report.contract_on)).days
+
+        due_at = self._due_at.get(report.act)
+        executed_at = self._executed_at.get((report.office, report.act))
+        held_after_us = None if due_at is None or executed_at is None else executed_at - due_at
+        return ShownEffect(report, gap_days, held_after_us)
 
 
 def legal_effects(records: Iterable[tuple[Micros, Event]]) -> LegalEffects:
-    """The fold over a finished run."""
+    """Collect the legal effects from the trace of a finished run."""
     fold = LegalEffects()
     for now, event in records:
         if type(event) in LegalEffects.watches:

@@ -1,11 +1,12 @@
-"""Conflicts between licences: how many there truly were, how many were noticed, and how many refusals were wrong.
+"""Counts conflicts between licences: the true ones, those that a register detected, and wrong refusals.
 
-Two licences of different parties truly conflict when one is exclusive and they share goods, territory and days. That
-is worked out here from the requests alone, and not from what the registers thought of them. A
-conflict is noticed when the later licence was refused for it, or entered with the earlier one named. A refusal for a
-conflict is wrong when no licence on record truly conflicts with the request.
+Two licences of different parties truly conflict when one is exclusive and they overlap in goods, territory and time.
+That is computed here from the requests alone, independently of the registers' rulings. A conflict is detected when the
+later licence was refused for it, or recorded with a note of the earlier one. A refusal for a conflict is wrong when no
+recorded licence truly conflicts with the request.
 
-Not here: which of two conflicting licences prevails in law; and sub-licences, which live off the licence above them.
+This module does not decide which of two conflicting licences prevails. It ignores the overlap of a sub-licence with
+the licence from which it derives.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,8 +26,8 @@ from ipchain.rights.licences import goods_overlap
 from ipchain.rights.recorded_dealings import held_licence_name
 from ipchain.trace import EffectShown, EntryExecuted, Event
 
-_CONFLICT: Final = "exclusive-conflict"
-_BRINGS: Final = frozenset({"license", IMPORT})
+_CONFLICT_REASON: Final = "exclusive-conflict"
+_LICENCE_VERBS: Final = frozenset({"license", IMPORT})
 
 
 class Asked(Struct, frozen=True):
@@ -41,14 +42,14 @@ class Asked(Struct, frozen=True):
 
     @property
     def is_on_record(self) -> bool:
-        """True when the office entered it."""
+        """True if the office recorded it."""
         return not self.refused_for
 
 
 class LicenceConflicts(Struct, frozen=True):
-    """`true` are pairs (later, earlier) that truly conflict, `noticed` those that a register noticed.
+    """`true` has the pairs (later, earlier) that truly conflict, and `noticed` those that a register detected.
 
-    `false_rejections` are requests that were refused for a conflict that is none; `refused` all that were refused so.
+    `refused` has all requests that were refused for a conflict, and `false_rejections` those of them that had none.
     """
 
     true: tuple[tuple[str, str], ...]
@@ -58,90 +59,113 @@ class LicenceConflicts(Struct, frozen=True):
 
 
 def licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date | None = None) -> LicenceConflicts:
-    """The licence conflicts of a finished run. `start` is `OfficeConfig.start`."""
+    """Find the licence conflicts of a finished run. `start` is `OfficeConfig.start`."""
     dates = EntryDates(start)
-    asked: dict[tuple[Height, int], Asked] = {}
-    flagged: dict[str, frozenset[str]] = {}
-    today: dict[OfficeId, date] = {}
-    held: dict[str, tuple[OfficeId, Holding]] = {}
-    parsed: dict[bytes, tuple[int, License | Import | None]] = {}
-    # Entries after the last one that can bring a licence are not decoded.
-    last = max((now for now, event in records if type(event) is EntryExecuted and event.verb in _BRINGS), default=-1)
+    requests: dict[tuple[Height, int], Asked] = {}  # by position on the ledger
+    flagged: dict[str, frozenset[str]] = {}  # by licence: the earlier ones that a register named as conflicting
+    today_by_office: dict[OfficeId, date] = {}
+    holdings: dict[str, tuple[OfficeId, Holding]] = {}  # imported rights that have licences
+    parsed_entries: dict[bytes, tuple[int, License | Import | None]] = {}
+
+    # Entries after the last one that can contain a licence are not decoded.
+    licence_times = (now for now, event in records if type(event) is EntryExecuted and event.verb in _LICENCE_VERBS)
+    last_licence_at = max(licence_times, default=-1)
+
     for now, event in records:
         dates.observe(event)
         if type(event) is EffectShown and event.verb == "license":
             flagged[event.act] = flagged.get(event.act, frozenset()) | frozenset(event.conflicts)
-        elif now <= last and type(event) is EntryExecuted and event.outcome != "repeated":
-            if event.body not in parsed:
-                parsed[event.body] = _parsed(event)
-            legal_date, action = parsed[event.body]
-            counted = dates.counted(event.height, legal_date)
-            if counted is not None:
-                # Every replica counts the ledger's legal date for itself; the date of an entry is the same at all.
-                day = max(today.get(event.office, date.min), counted)
-                today[event.office] = day
-                if isinstance(action, License):
-                    place = (event.height, event.index)
-                    asked.setdefault(place, _asked(event, action, day))
-                elif isinstance(action, Import) and event.outcome == "final":
-                    held |= {one.right: (event.signer, one) for one in action.holdings if one.licences}
-    licensed = dict.fromkeys(one.action.right for one in asked.values())
-    before = [one for right in licensed if right in held for one in _held(*held[right])]
-    return _judged([*before, *(asked[place] for place in sorted(asked))], flagged, len(before))
+        if now > last_licence_at or type(event) is not EntryExecuted or event.outcome == "repeated":
+            continue
+
+        if event.body not in parsed_entries:
+            parsed_entries[event.body] = _parse_entry(event)
+        legal_date, action = parsed_entries[event.body]
+        entry_date = dates.counted(event.height, legal_date)
+        if entry_date is None:
+            continue
+
+        # Every replica keeps the ledger's legal date for itself; the date of an entry is the same at all of them.
+        today = max(today_by_office.get(event.office, date.min), entry_date)
+        today_by_office[event.office] = today
+        if isinstance(action, License):
+            requests.setdefault((event.height, event.index), _build_request(event, action, today))
+        elif isinstance(action, Import) and event.outcome == "final":
+            holdings |= {holding.right: (event.signer, holding) for holding in action.holdings if holding.licences}
+
+    imported: list[Asked] = []
+    for right in dict.fromkeys(request.action.right for request in requests.values()):
+        if right in holdings:
+            imported += _list_imported_licences(*holdings[right])
+    requested = [requests[position] for position in sorted(requests)]
+    return _classify_conflicts([*imported, *requested], flagged, len(imported))
 
 
-def _parsed(event: EntryExecuted) -> tuple[int, License | Import | None]:
-    """The entry's legal date, and its action if that can bring a licence."""
+def _parse_entry(event: EntryExecuted) -> tuple[int, License | Import | None]:
+    """Return the entry's legal date, and its action if that can contain a licence."""
     reading = read(SignedTransaction(event.body, event.signature))
-    return reading.legal_date, reading.action if isinstance(reading.action, License | Import) else None
+    action = reading.action if isinstance(reading.action, License | Import) else None
+    return reading.legal_date, action
 
 
-def _held(office: OfficeId, holding: Holding) -> Iterator[Asked]:
-    """The licences that came with an existing right."""
-    for number, one in enumerate(holding.licences, 1):
-        territory = one.territory or (office, *holding.territory)
-        action = License(holding.right, holding.owners[0], one.licensee, territory, one.exclusive, 0, 0, 0, False)
-        begins, until = date.fromordinal(one.begins_on or 1), date.fromordinal(one.until) if one.until else None
+def _list_imported_licences(office: OfficeId, holding: Holding) -> Iterator[Asked]:
+    """Yield the licences that were imported with an existing right."""
+    for number, licence in enumerate(holding.licences, 1):
+        territory = licence.territory or (office, *holding.territory)
+        action = License(
+            holding.right, holding.owners[0], licence.licensee, territory, licence.exclusive, 0, 0, 0, False
+        )
+        begins = date.fromordinal(licence.begins_on or 1)
+        until = date.fromordinal(licence.until) if licence.until else None
         yield Asked(held_licence_name(holding.right, number), office, action, begins, until, "")
 
 
-def _asked(event: EntryExecuted, action: License, day: date) -> Asked:
+def _build_request(event: EntryExecuted, action: License, day: date) -> Asked:
     term = Term(action.term_years, action.term_months, action.term_days)
     until = None if term == Term() else add_term(day, term)
     return Asked(event.reference, event.signer, action, day, until, event.reason)
 
 
-def _judged(asked: list[Asked], flagged: dict[str, frozenset[str]], held: int) -> LicenceConflicts:
-    """The first `held` licences came with their rights, and were not asked for."""
-    true: list[tuple[str, str]] = []
-    noticed: list[tuple[str, str]] = []
-    false: list[str] = []
+def _classify_conflicts(
+    licences: list[Asked], flagged: dict[str, frozenset[str]], imported_count: int
+) -> LicenceConflicts:
+    """Compare each licence with the earlier ones. The first `imported_count` were imported, and are not judged."""
+    true_conflicts: list[tuple[str, str]] = []
+    detected: list[tuple[str, str]] = []
+    false_rejections: list[str] = []
     by_right: dict[str, list[Asked]] = {}
-    for place, later in enumerate(asked):
-        on_right = by_right.setdefault(later.action.right, [])
-        on_right.append(later)
-        if place < held or later.refused_for not in {"", _CONFLICT}:
+    for index, later in enumerate(licences):
+        same_right = by_right.setdefault(later.action.right, [])
+        same_right.append(later)
+        if index < imported_count or later.refused_for not in {"", _CONFLICT_REASON}:
             continue
-        against = [one for one in on_right[:-1] if one.is_on_record and _conflict(later, one)]
-        true += [(later.reference, one.reference) for one in against]
-        noticed += [
-            (later.reference, one.reference)
-            for one in against
-            if later.refused_for or one.reference in flagged.get(later.reference, ())
+
+        conflicting = [
+            earlier for earlier in same_right[:-1] if earlier.is_on_record and _are_in_conflict(later, earlier)
         ]
-        if later.refused_for and not against:
-            false.append(later.reference)
-    refused = tuple(one.reference for one in asked if one.refused_for == _CONFLICT)
-    return LicenceConflicts(tuple(true), tuple(noticed), refused, tuple(false))
+        for earlier in conflicting:
+            pair = (later.reference, earlier.reference)
+            true_conflicts.append(pair)
+            if later.refused_for or earlier.reference in flagged.get(later.reference, ()):
+                detected.append(pair)
+        if later.refused_for and not conflicting:
+            false_rejections.append(later.reference)
+
+    refused = tuple(licence.reference for licence in licences if licence.refused_for == _CONFLICT_REASON)
+    return LicenceConflicts(tuple(true_conflicts), tuple(detected), refused, tuple(false_rejections))
 
 
-def _conflict(later: Asked, earlier: Asked) -> bool:
-    mine, other = later.action, earlier.action
+def _are_in_conflict(later: Asked, earlier: Asked) -> bool:
+    later_terms = later.action
+    earlier_terms = earlier.action
+    is_sub_licence = later_terms.licensor == earlier_terms.licensee
+    has_same_parties = (later_terms.licensor, later_terms.licensee) == (earlier_terms.licensor, earlier_terms.licensee)
+    if is_sub_licence or has_same_parties:
+        return False
+    if not later_terms.exclusive and not earlier_terms.exclusive:
+        return False
     return (
-        mine.licensor != other.licensee
-        and (mine.licensor, mine.licensee) != (other.licensor, other.licensee)
-        and (mine.exclusive or other.exclusive)
-        and goods_overlap(mine.part_of, other.part_of)
-        and not set(mine.territory).isdisjoint(other.territory)
+        goods_overlap(later_terms.part_of, earlier_terms.part_of)
+        and not set(later_terms.territory).isdisjoint(earlier_terms.territory)
         and spans_overlap(later.begins, later.until, earlier.begins, earlier.until)
     )
