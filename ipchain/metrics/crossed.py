@@ -1,10 +1,10 @@
-"""Finds the crossed entries: those that a ledger judged otherwise because news from another had not arrived.
+"""Finds crossed entries: those whose outcome differs because an update ("news") from another ledger had not arrived.
 
-Each entry is judged again on one ledger that has all offices, and of each item what its keeper had at that moment.
-No entry is undone there either. Before the edition 2027-01 the trace has no items, so that ledger keeps only what it
-would have entered itself.
+Each entry is judged again on a reference ledger: a single ledger that has all offices, and every item of a shared
+record as its keeper had it at that moment. No entry is undone there either. Before the law edition 2027-01 the trace
+has no items, so the reference ledger keeps only what it would have entered itself.
 
-Not judged: the background load, and refusals that only a link can give, such as `title-elsewhere`.
+The background load is not judged, nor are refusals that only a link between ledgers can give (`title-elsewhere`).
 """
 
 from collections.abc import Callable, Iterable
@@ -49,21 +49,21 @@ from ipchain.trace import (
     StepDecided,
 )
 
-_NOT_OF_LAW: Final = frozenset({*LINK_REASONS, *NOT_JUDGED, *BARRED, "number-taken"}) - {"order-of-court"}
+_NON_LEGAL_REASONS: Final = frozenset({*LINK_REASONS, *NOT_JUDGED, *BARRED, "number-taken"}) - {"order-of-court"}
 
-_NOT_REPLAYED: Final = frozenset({"unknown-right", "entry-unknown", "unknown-deposit"})
-"""The one ledger lacks what the load or an import brought, and an entry that it would have refused."""
+_MISSING_DATA_REASONS: Final = frozenset({"unknown-right", "entry-unknown", "unknown-deposit"})
+"""Refusals that only show what the reference ledger lacks: data from the load or an import, or an entry it refused."""
 
 WATCHED: Final = (OnLedger, CalendarJumped, StepDecided, ProofCarried)
-"""The events that it reads."""
+"""The events that `NewsWindow` reads."""
 
 _Judge = Callable[[], Ruling | Imported]
 
 
 class Outcome(Struct, frozen=True):
-    """`final`, `pending` or `refused`, with the code of a refusal or of a claim that failed.
+    """The outcome of a request. `word` is `final`, `pending` or `refused`; `reason` codes a refusal or a failed claim.
 
-    A sale that is entered has the `owners` that it leaves: it may sell the whole right, or split a part off.
+    A recorded assignment also has the resulting `owners`, because it may transfer the whole right or split off a part.
     """
 
     word: str
@@ -72,9 +72,9 @@ class Outcome(Struct, frozen=True):
 
 
 class Crossing(Struct, frozen=True):
-    """The request `reference` was judged at `office` at a time when it lacked the request `news` of another ledger.
+    """The request `reference` was judged at `office` before the request `news` of another ledger was known there.
 
-    `arrived_at` is when that news came; None if it never did.
+    `on_one_ledger` is its outcome on the reference ledger. `arrived_at` is when the news came; None if it never did.
     """
 
     reference: str
@@ -89,8 +89,8 @@ class Crossing(Struct, frozen=True):
     arrived_at: Micros | None = None
 
 
-class _Entered(Struct, frozen=True):
-    """A request that changed a right on `ledger`, and the right before it."""
+class _AppliedRequest(Struct, frozen=True):
+    """A request that changed the right `name` on `ledger`, and that right `before` the change."""
 
     ledger: str
     reference: str
@@ -99,136 +99,171 @@ class _Entered(Struct, frozen=True):
 
 
 class NewsWindow:
-    """The crossed entries of a run, when each entry was judged, and how the news spread."""
+    """The effects of the delay between ledgers.
+
+    `crossed` has the crossed entries of a run, `judged` the time and office of every entry that was compared, and
+    `spread` the propagation of changes between the ledgers.
+    """
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> None:
         records = [record for record in records if isinstance(record[1], WATCHED)]
         self.spread: Final = Spread(scenario)
         self.judged: Final[list[tuple[Micros, OfficeId]]] = []
-        self._scenario, self._start = scenario, latest_start(scenario)
+        self._scenario = scenario
+        self._start = latest_start(scenario)
         self._profiles = {office.code: office.legal for office in scenario.offices}
-        self._one = Registers(dict(self._profiles), {}, courts=scenario.courts)
-        self._calendar = legal_calendar(
-            scenario.calendar, [(at, one) for at, one in records if type(one) is CalendarJumped]
-        )
-        self._shown = {step.id: step.act.entry_of for step in scenario.steps if isinstance(step.act, Recognise)}
-        self._unsent = {step.id: step for step in scenario.steps if isinstance(step.act, Move)}
-        self._days: dict[str, date] = {}
+        self._reference = Registers(dict(self._profiles), {}, courts=scenario.courts)
+        jumps = [(now, event) for now, event in records if type(event) is CalendarJumped]
+        self._calendar = legal_calendar(scenario.calendar, jumps)
+        self._licence_step_of = {
+            step.id: step.act.entry_of for step in scenario.steps if isinstance(step.act, Recognise)
+        }
+        """By step that asks for the recognition of a licence: the step that first recorded that licence."""
+        self._unsent_moves = {step.id: step for step in scenario.steps if isinstance(step.act, Move)}
+        self._ledger_dates: dict[str, date] = {}
         self._carried_at: dict[tuple[str, str], Micros] = {}
-        self._records: dict[str, SharedRecord] = {}
-        self._entered: dict[str, list[_Entered]] = {}
+        self._shared_records: dict[str, SharedRecord] = {}
+        self._applied_requests: dict[str, list[_AppliedRequest]] = {}
         self._licences: dict[str, tuple[License, Right, Digest]] = {}
-        """By reference: a licence that was entered, the right as it was then, and its entry."""
-        self._sent: dict[str, PacketSent] = {}
-        self._twice: set[str] = set()
-        """The names under which two ledgers have filed different rights."""
-        self._found: list[tuple[Crossing, RightId]] = []
+        """By reference: a recorded licence, the right as it was then, and the licence's entry."""
+        self._sent_packets: dict[str, PacketSent] = {}
+        self._ambiguous_ids: set[str] = set()
+        """The ids under which two ledgers have filed different rights."""
+        self._crossed_entries: list[tuple[Crossing, RightId]] = []
+
         for now, event in records:
             self.spread.observe(now, event)
-            if type(event) is OnLedger and getattr(event.seen, "right", "") not in self._twice:
+            if type(event) is OnLedger and getattr(event.seen, "right", "") not in self._ambiguous_ids:
                 self._observe(now, event.ledger, event.seen)
             elif type(event) is ProofCarried:
                 self._carried_at[event.ledger, event.reference] = now
-            elif type(event) is StepDecided and (step := self._unsent.pop(event.step, None)):
-                self._not_sent(now, step, event.reason)
+            elif type(event) is StepDecided:
+                step = self._unsent_moves.pop(event.step, None)
+                if step is not None:
+                    self._check_refused_move(now, step, event.reason)
+
         self.crossed: Final = tuple(
-            replace(one, arrived_at=self._arrival(one.news_ledger, name, one.news, one.ledger))
-            for one, name in self._found
+            replace(entry, arrived_at=self._find_arrival(entry.news_ledger, right_id, entry.news, entry.ledger))
+            for entry, right_id in self._crossed_entries
         )
 
-    def _observe(self, now: Micros, ledger: str, seen: Event) -> None:
-        # A proof bears the date on which it was handed in, although the calendar may have jumped since.
-        carried_at = self._carried_at.get((ledger, getattr(seen, "reference", "")))
-        if carried_at is not None or type(seen) is PacketTaken:
-            self._days[ledger] = self._day_before(carried_at or now, ledger)
-        if type(seen) is EntryExecuted and seen.verb in VERBS and seen.outcome != "repeated":
-            self._entry(now, ledger, seen)
-        elif type(seen) is PacketSent:
-            self._sent[seen.packet] = seen
-            self._unsent.pop(seen.reference.partition("/to/")[0], None)
-        elif type(seen) is PacketTaken:
-            if seen.packet in self._sent and self._one.right(RightId(seen.right)) and seen.reason not in _NOT_OF_LAW:
-                self._request(now, ledger, self._sent[seen.packet], seen)
-        elif type(seen) is ItemsKept:
-            self._keep(seen)
-        elif type(seen) is DecisionEnacted and not seen.obstacle:
-            offices = next(one.offices for one in self._scenario.ledgers if one.name == ledger)
-            if adopted := adopted_profiles(seen.concerns, offices):
+    def _observe(self, now: Micros, ledger: str, event: Event) -> None:
+        # A proof bears the date on which it was submitted, although the calendar may have jumped since.
+        carried_at = self._carried_at.get((ledger, getattr(event, "reference", "")))
+        if carried_at is not None or type(event) is PacketTaken:
+            self._ledger_dates[ledger] = self._find_date_before(carried_at or now, ledger)
+
+        if type(event) is EntryExecuted and event.verb in VERBS and event.outcome != "repeated":
+            self._check_entry(now, ledger, event)
+        elif type(event) is PacketSent:
+            self._sent_packets[event.packet] = event
+            self._unsent_moves.pop(event.reference.partition("/to/")[0], None)
+        elif type(event) is PacketTaken:
+            is_known = event.packet in self._sent_packets and self._reference.right(RightId(event.right))
+            if is_known and event.reason not in _NON_LEGAL_REASONS:
+                self._check_packet(now, ledger, self._sent_packets[event.packet], event)
+        elif type(event) is ItemsKept:
+            self._apply_items(event)
+        elif type(event) is DecisionEnacted and not event.obstacle:
+            offices = next(candidate.offices for candidate in self._scenario.ledgers if candidate.name == ledger)
+            if adopted := adopted_profiles(event.concerns, offices):
                 self._profiles |= adopted
-                self._one.change_law(dict(self._profiles))
+                self._reference.change_law(dict(self._profiles))
 
-    def _day_before(self, moment: Micros, ledger: str) -> date:
-        """The ledger's date after an entry that was signed just before this moment."""
-        return max(self._days.get(ledger, date.min), self._calendar.on(max(0, moment - 1)))
+    def _find_date_before(self, moment: Micros, ledger: str) -> date:
+        """Return the ledger's date after an entry that was signed just before this moment."""
+        return max(self._ledger_dates.get(ledger, date.min), self._calendar.on(max(0, moment - 1)))
 
-    def _keep(self, seen: ItemsKept) -> None:
-        """The one ledger has what the keeper wrote, whatever it would have written itself."""
-        name, held, items = RightId(seen.right), self._one.right(RightId(seen.right)), decode_items(seen.items)
-        for deposit in deposits_in(name, items):
-            self._one.deposits.put(deposit)
+    def _apply_items(self, event: ItemsKept) -> None:
+        """Give the reference ledger the items that their keeper wrote, whatever it would have written itself."""
+        right_id = RightId(event.right)
+        current_right = self._reference.right(right_id)
+        items = decode_items(event.items)
+        for deposit in deposits_in(right_id, items):
+            self._reference.deposits.put(deposit)
             if not deposit.right:
                 return
-        record = self._records.setdefault(name, SharedRecord(""))
-        right = record.merge(name, [one for one in items if record.is_later(one)], held)
-        self._one.put(replace(right, abroad=None, history=right.history or (_place(seen.height, "", ""),)))
 
-    # ---- entries and requests --------------------------------------------------------------------
+        record = self._shared_records.setdefault(right_id, SharedRecord(""))
+        newer_items = [item for item in items if record.is_later(item)]
+        right = record.merge(right_id, newer_items, current_right)
+        history = right.history or (_build_position(event.height, "", ""),)
+        self._reference.put(replace(right, abroad=None, history=history))
 
-    def _entry(self, now: Micros, ledger: str, seen: EntryExecuted) -> None:
-        if seen.reason in BARRED:
+    # ---- entries and packets ---------------------------------------------------------------------
+
+    def _check_entry(self, now: Micros, ledger: str, event: EntryExecuted) -> None:
+        """Compare the outcome of an executed entry with its outcome on the reference ledger."""
+        if event.reason in BARRED:
             return
-        parsed = read(SignedTransaction(seen.body, seen.signature))
-        latest = date.max.toordinal() if self._start is None else latest_day(self._start, now)
-        today = max(self._days.get(ledger, date.min), date.fromordinal(max(1, min(parsed.legal_date, latest))))
-        self._days[ledger] = today
-        before = self._one.right(parsed.right)
-        if seen.verb == "register" and seen.outcome == "final" and before is not None:
-            self._twice.add(seen.right)
-            return
-        judge = partial(self._one.rehearse, parsed, _place(seen.height, seen.entry, seen.signer), today)
-        names = (parsed.right, *(getattr(parsed.action, field, "") for field in ("transforms", "priority_of")))
-        is_sale = (seen.verb, seen.outcome) == ("assign", "final")
-        outcome = Outcome(seen.outcome, seen.reason, seen.owners if is_sale else ())
-        asked = (now, ledger, seen.reference, seen.signer)
-        self._compare(*asked, outcome, judge, [RightId(one) for one in names if one])
-        if isinstance(parsed.action, License) and seen.outcome == "final" and before is not None:
-            self._licences[seen.reference] = parsed.action, before, parsed.entry
 
-    def _request(self, now: Micros, ledger: str, sent: PacketSent, taken: PacketTaken) -> None:
-        name, reference = RightId(taken.right), sent.reference.partition("/to/")[0]
+        parsed = read(SignedTransaction(event.body, event.signature))
+        latest_ordinal = date.max.toordinal() if self._start is None else latest_day(self._start, now)
+        entry_date = date.fromordinal(max(1, min(parsed.legal_date, latest_ordinal)))
+        today = max(self._ledger_dates.get(ledger, date.min), entry_date)
+        self._ledger_dates[ledger] = today
+
+        right_before = self._reference.right(parsed.right)
+        is_final = event.outcome == "final"
+        if event.verb == "register" and is_final and right_before is not None:
+            self._ambiguous_ids.add(event.right)
+            return
+
+        position = _build_position(event.height, event.entry, event.signer)
+        judge = partial(self._reference.rehearse, parsed, position, today)
+        names = (parsed.right, getattr(parsed.action, "transforms", ""), getattr(parsed.action, "priority_of", ""))
+        right_ids = [RightId(name) for name in names if name]
+        is_assignment = event.verb == "assign" and is_final
+        outcome = Outcome(event.outcome, event.reason, event.owners if is_assignment else ())
+        self._compare(now, ledger, event.reference, event.signer, outcome, judge, right_ids)
+
+        if isinstance(parsed.action, License) and is_final and right_before is not None:
+            self._licences[event.reference] = parsed.action, right_before, parsed.entry
+
+    def _check_packet(self, now: Micros, ledger: str, sent: PacketSent, taken: PacketTaken) -> None:
+        """Compare the outcome of a packet from another ledger with its outcome on the reference ledger."""
         if taken.kind not in {"extension", "licence", "title"} or taken.to_office not in self._profiles:
             return
-        self._one.begin_day(self._days[ledger])
-        judge = partial(self._judge_request, name, reference, sent, _place(taken.height, taken.entry, taken.to_office))
-        outcome = Outcome("refused" if taken.reason else "final", taken.reason)
-        self._compare(now, ledger, reference, taken.to_office, outcome, judge, [name])
 
-    def _not_sent(self, now: Micros, step: Step, reason: str) -> None:
-        """A move that its own ledger refused."""
+        right_id = RightId(taken.right)
+        reference = sent.reference.partition("/to/")[0]
+        self._reference.begin_day(self._ledger_dates[ledger])
+        position = _build_position(taken.height, taken.entry, taken.to_office)
+        judge = partial(self._judge_packet, right_id, reference, sent, position)
+        outcome = Outcome("refused" if taken.reason else "final", taken.reason)
+        self._compare(now, ledger, reference, taken.to_office, outcome, judge, [right_id])
+
+    def _check_refused_move(self, now: Micros, step: Step, reason: str) -> None:
+        """Check a step that moves a title to another ledger, and that its own ledger refused."""
         move = step.act
         assert isinstance(move, Move), step
 
         def judge() -> Ruling:
-            right, case = self._one.right(move.right), self._one.case(move.at_office, _place(Height(0), "", ""))
-            refusal = requests.refusal_to_leave(right, move.to_office, case) if right else "unknown-right"
-            return Refused(refusal) if refusal or right is None else Entered(right)
+            right = self._reference.right(move.right)
+            case = self._reference.case(move.at_office, _build_position(Height(0), "", ""))
+            if right is None:
+                return Refused("unknown-right")
+            refusal = requests.refusal_to_leave(right, move.to_office, case)
+            return Refused(refusal) if refusal else Entered(right)
 
-        self._one.begin_day(self._day_before(now, step.ledger))
+        self._reference.begin_day(self._find_date_before(now, step.ledger))
         self._compare(now, step.ledger, step.id, move.at_office, Outcome("refused", reason), judge, [move.right])
 
-    def _judge_request(self, name: RightId, reference: str, sent: PacketSent, at: EntryAt) -> Ruling:
-        """As the answer, the licence or the sale that it is on one ledger."""
-        right, case = self._one.right(name), self._one.case(sent.to_office, at)
-        assert right is not None, name
+    def _judge_packet(self, right_id: RightId, reference: str, sent: PacketSent, position: EntryAt) -> Ruling:
+        """Judge a packet as the answer, licence or assignment that it would be on a single ledger."""
+        right = self._reference.right(right_id)
+        case = self._reference.case(sent.to_office, position)
+        assert right is not None, right_id
+
         if sent.kind == "licence":
-            first = self._licences.get(self._shown.get(reference, ""))
-            ruling = Refused("entry-unknown") if first is None else _recognised(*first, right, case)
+            original = self._licences.get(self._licence_step_of.get(reference, ""))
+            ruling = Refused("entry-unknown") if original is None else _judge_recognition(*original, right, case)
         elif sent.kind == "title":
-            ruling = requests.arrive(right, case, self._one).ruling
+            ruling = requests.arrive(right, case, self._reference).ruling
         else:
-            if not right.designation(sent.to_office):  # an older edition enters none
+            if not right.designation(sent.to_office):  # an older edition of the law records no designation
                 right = replace(right, awaiting=(*right.awaiting, Designation(sent.to_office, case.today)))
-            ruling = requests.take("extension", right, None, None, case, self._one).ruling
+            ruling = requests.take("extension", right, None, None, case, self._reference).ruling
         return Refused(ruling.reason) if ruling.reason else ruling
 
     def _compare(
@@ -239,69 +274,106 @@ class NewsWindow:
         office: OfficeId,
         outcome: Outcome,
         judge: _Judge,
-        names: list[RightId],
+        right_ids: list[RightId],
     ) -> None:
-        """Judge a request on the one ledger. `names` are its right, and the others that it reads."""
-        ruling, before = judge(), self._one.right(names[0])
-        due = _outcome_of(ruling, outcome)
+        """Judge a request on the reference ledger, note it if it is crossed, and apply it there.
+
+        `right_ids` are its own right, followed by the other rights that it reads.
+        """
+        right_id = right_ids[0]
+        ruling = judge()
+        right_before = self._reference.right(right_id)
+        expected = _build_outcome(ruling, outcome)
         self.judged.append((now, office))
-        is_unknown = (outcome.reason, due.reason) == ("unknown-right", "no-part-here")
-        is_of_law = _NOT_OF_LAW.isdisjoint((outcome.reason, due.reason)) and due.reason not in _NOT_REPLAYED
-        if due != outcome and is_of_law and not is_unknown and (news := self._cause(ledger, judge, due, names)):
-            found = Crossing(reference, names[0], ledger, office, now, outcome, due, news.reference, news.ledger)
-            self._found.append((found, news.name))
-        if outcome.word != "refused" or (before is not None and before.designation(office)):
-            self._entered.setdefault(names[0].partition("/")[0], []).append(
-                _Entered(ledger, reference, names[0], before)
-            )
-        if outcome.word != "refused" and not isinstance(ruling, Refused) and ruling.deposit:
-            self._one.deposits.put(ruling.deposit)
-        if outcome.word != "refused" and isinstance(ruling, Entered):
+
+        if _differs_in_law(outcome, expected):
+            news = self._cause(ledger, judge, expected, right_ids)
+            if news is not None:
+                entry = Crossing(
+                    reference, right_id, ledger, office, now, outcome, expected, news.reference, news.ledger
+                )
+                self._crossed_entries.append((entry, news.name))
+
+        is_accepted = outcome.word != "refused"
+        if is_accepted or (right_before is not None and right_before.designation(office)):
+            undivided_id = right_id.partition("/")[0]
+            request = _AppliedRequest(ledger, reference, right_id, right_before)
+            self._applied_requests.setdefault(undivided_id, []).append(request)
+        if not is_accepted:
+            return
+
+        if not isinstance(ruling, Refused) and ruling.deposit:
+            self._reference.deposits.put(ruling.deposit)
+        if isinstance(ruling, Entered):
             for right in filter(None, (ruling.right, ruling.divided)):
-                self._one.put(replace(right, abroad=None))
+                self._reference.put(replace(right, abroad=None))
 
-    def _cause(self, ledger: str, judge: _Judge, due: Outcome, names: list[RightId]) -> _Entered | None:
-        """Of the requests that this ledger has not heard of, the last without which the outcome is another."""
-        unheard = [
-            one
-            for name in names
-            for one in self._entered.get(name.partition("/")[0], ())
-            if one.ledger != ledger and self._arrival(one.ledger, one.name, one.reference, ledger) is None
-        ]
-        for one in reversed(unheard):
-            if one.before is not None and (held := self._one.right(one.name)) is not None:
-                self._one.put(one.before)
-                without = _outcome_of(judge(), due)
-                self._one.put(held)
-                if without != due:
-                    return one
-        return unheard[0] if unheard else None
+    def _cause(self, ledger: str, judge: _Judge, expected: Outcome, right_ids: list[RightId]) -> _AppliedRequest | None:
+        """Find the request of another ledger that explains the difference, among those this ledger has not received.
 
-    def _arrival(self, sender: str, name: str, reference: str, ledger: str) -> Micros | None:
-        """What a request wrote before its right was shared travels with the first items of the right."""
+        That is the last one without which the outcome changes, or else the first. None if all have been received.
+        """
+        unreceived = []
+        for right_id in right_ids:
+            for request in self._applied_requests.get(right_id.partition("/")[0], ()):
+                if request.ledger == ledger:
+                    continue
+                if self._find_arrival(request.ledger, request.name, request.reference, ledger) is None:
+                    unreceived.append(request)
+
+        for request in reversed(unreceived):
+            if request.before is None:
+                continue
+            current_right = self._reference.right(request.name)
+            if current_right is None:
+                continue
+            self._reference.put(request.before)
+            outcome_without = _build_outcome(judge(), expected)
+            self._reference.put(current_right)
+            if outcome_without != expected:
+                return request
+        return unreceived[0] if unreceived else None
+
+    def _find_arrival(self, sender: str, right_id: str, reference: str, ledger: str) -> Micros | None:
+        """Return when `ledger` received what a request wrote on the ledger `sender`; None if it has not."""
         changes = self.spread.changes
-        change = changes.get((sender, name, reference)) or next(
-            (one for one in changes.values() if (one.ledger, one.right) == (sender, name)), None
-        )
+        change = changes.get((sender, right_id, reference))
+        if change is None:
+            # What a request wrote before its right was shared travels with the first items of the right.
+            of_right = (change for change in changes.values() if (change.ledger, change.right) == (sender, right_id))
+            change = next(of_right, None)
         return None if change is None else self.spread.arrival(change, ledger)
 
 
-def _recognised(first: License, then: Right, entry: Digest, right: Right, case: RuleContext) -> Ruling:
-    """A licence in this register, judged by the owners at its first entry."""
-    entered = next((one for one in right.licences if one.entry == entry), None)
-    if entered is None:
+def _differs_in_law(outcome: Outcome, expected: Outcome) -> bool:
+    """Return whether an outcome differs from that on the reference ledger for a reason of law."""
+    if outcome == expected:
+        return False
+    if outcome.reason == "unknown-right" and expected.reason == "no-part-here":
+        return False  # both say that the office does not have the right
+    if expected.reason in _MISSING_DATA_REASONS:
+        return False
+    return _NON_LEGAL_REASONS.isdisjoint((outcome.reason, expected.reason))
+
+
+def _judge_recognition(
+    original: License, original_right: Right, entry: Digest, right: Right, case: RuleContext
+) -> Ruling:
+    """Judge the recordal of a licence in a further register, by the owners at the time of its first recordal."""
+    recorded_licence = next((licence for licence in right.licences if licence.entry == entry), None)
+    if recorded_licence is None:
         return Refused("entry-unknown")
-    return requests.recognise(first, crossing.terms_of(entered), then.title, right, case).ruling
+    return requests.recognise(original, crossing.terms_of(recorded_licence), original_right.title, right, case).ruling
 
 
-def _outcome_of(ruling: Ruling | Imported, other: Outcome) -> Outcome:
-    """With its owners, if the outcome to compare it with has some."""
+def _build_outcome(ruling: Ruling | Imported, compared_with: Outcome) -> Outcome:
+    """Turn a ruling into an outcome. It includes the owners if the outcome to compare it with has any."""
     if isinstance(ruling, Refused):
         return Outcome("refused", ruling.reason)
     if isinstance(ruling, Imported):
         return Outcome("final")
-    return Outcome(ruling.outcome, ruling.reason, ruling.right.title.owners() if other.owners else ())
+    return Outcome(ruling.outcome, ruling.reason, ruling.right.title.owners() if compared_with.owners else ())
 
 
-def _place(height: Height, entry: str, office: str) -> EntryAt:
+def _build_position(height: Height, entry: str, office: str) -> EntryAt:
     return EntryAt(height, 0, Digest(bytes.fromhex(entry)), OfficeId(office))

@@ -1,4 +1,4 @@
-"""The exchanges of a run ("crossings"), and the layer of interoperability that stopped each, if any.
+"""Lists the exchanges of a run ("crossings"), and the layer of interoperability that stopped each, if any.
 
 A crossing is one of:
 - a request, at the office where it is submitted;
@@ -58,7 +58,7 @@ _KINDS: Final = {kind.value: kind for kind in Kind}
 
 
 class Crossing(Struct, frozen=True):
-    """One exchange with `receiver`. `why` is the code that stopped it, or empty.
+    """One exchange with `receiver`. `handed` is its result by layer; `why` is the code that stopped it, or empty.
 
     `request` is the reference of the request or entry. `sender` is the sending office, or the receiver itself for a
     party's request.
@@ -74,47 +74,50 @@ class Crossing(Struct, frozen=True):
 
 
 class _Extension(Struct):
-    """An extension that took effect, and when each office executed it."""
+    """An extension that took effect. `to` are the designated offices; `known` is when each office executed it."""
 
     event: EntryExecuted
     to: tuple[OfficeId, ...]
     known: dict[OfficeId, Micros] = field(default_factory=dict)
 
 
-class _Run:
-    """What the trace says of requests, extensions, answers, certificates and motions."""
+class _TraceIndex:
+    """The requests, extensions, answers, certificates and motions in a trace."""
 
     def __init__(self, records: Iterable[tuple[Micros, Event]]) -> None:
         self.asked: dict[tuple[OfficeId, str], Requested] = {}
+        """By office and reference: each request."""
         self.decided: dict[tuple[OfficeId, str], tuple[Micros, EntryExecuted]] = {}
+        """By office and reference: when that office executed its own entry."""
         self.steps: dict[str, tuple[Micros, StepDecided]] = {}
         self.extensions: dict[str, _Extension] = {}
         self.motions: list[EntryExecuted] = []
         self.statuses: dict[tuple[str, OfficeId], tuple[str, str]] = {}
         """By right and register: the kind of the right, and its status there so far."""
         self.at_check: dict[str, Mapping[tuple[str, OfficeId], tuple[str, str]]] = {}
-        """By step that checked a certificate: what the registers showed of that right at that moment."""
+        """By step that checked a certificate: the `statuses` of its right at that moment."""
         self.end: Micros = 0
+
         for now, event in records:
             self.end = now
             if type(event) is EntryExecuted:
-                self._executed(now, event)
+                self._add_entry(now, event)
             elif type(event) is Requested:
                 self.asked.setdefault((event.office, event.request), event)
             elif type(event) is StepDecided:
                 self.steps[event.step] = (now, event)
             elif type(event) is CertificateChecked:
                 self.at_check[event.step] = {
-                    place: shown for place, shown in self.statuses.items() if place[0] == event.right
+                    key: status for key, status in self.statuses.items() if key[0] == event.right
                 }
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+    def _add_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.outcome == "repeated" or event.reason in KEY_FAULTS:
             return  # an entry under a key that has ended is signed again
         if event.verb == "extend" and event.outcome in TAKES_EFFECT:
             extension = self.extensions.get(event.entry)
             if extension is None:
-                extension = self.extensions[event.entry] = _Extension(event, _designated(event))
+                extension = self.extensions[event.entry] = _Extension(event, _read_designated_offices(event))
             extension.known.setdefault(event.office, now)
         if event.office != event.signer:
             return
@@ -129,47 +132,47 @@ class _Run:
 def crossings(
     scenario: Scenario, records: Iterable[tuple[Micros, Event]], standards: Standards
 ) -> tuple[Crossing, ...]:
-    """All crossings of a run: requests in order, then designations, certificates and motions."""
-    run = _Run(records)
+    """List all crossings of a run: requests in order, then designations, certificates and motions."""
+    trace = _TraceIndex(records)
     partners = _Partners(scenario, standards)
     return (
-        *_requests(run),
-        *_designations(run, scenario, partners),
-        *_certificates(run, scenario, partners),
-        *_motions(run),
+        *_list_requests(trace),
+        *_list_designations(trace, scenario, partners),
+        *_list_certificates(trace, scenario, partners),
+        *_list_motions(trace),
     )
 
 
 # ---- requests -----------------------------------------------------------------------------------
 
 
-def _requests(run: _Run) -> Iterator[Crossing]:
-    for (office, request), asked in run.asked.items():
-        if asked.verb in VERBS:
-            told = run.decided.get((office, request))
-            answer = None if told is None else (told[0], told[1].reason)
-        elif asked.verb in {"certify", "query"}:
-            told_step = run.steps.get(request)
-            answer = None if told_step is None else (told_step[0], told_step[1].reason)
+def _list_requests(trace: _TraceIndex) -> Iterator[Crossing]:
+    for (office, reference), request in trace.asked.items():
+        if request.verb in VERBS:
+            execution = trace.decided.get((office, reference))
+            answer = None if execution is None else (execution[0], execution[1].reason)
+        elif request.verb in {"certify", "query"}:
+            decision = trace.steps.get(reference)
+            answer = None if decision is None else (decision[0], decision[1].reason)
         else:
             continue
-        stop = _stop_of(answer, asked.due, run.end, Family.RIGHTS)
+        stop = _judge_answer(answer, request.due, trace.end, Family.RIGHTS)
         if stop is not None:
-            yield _crossing("request", request, asked.verb, office, office, stop)
+            yield _build_crossing("request", reference, request.verb, office, office, stop)
 
 
 _Stop = tuple[Layer | None, str]
 """The layer that stopped a crossing and the reason code; (None, "") if it passed."""
 
 
-def _stop_of(answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: Family) -> _Stop | None:
-    """Judge a crossing that began at `since` by its answer; None if it is too early to tell."""
+def _judge_answer(answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: Family) -> _Stop | None:
+    """Judge a crossing that began at `since` by the time and reason of its answer; None if it is too early to tell."""
     if answer is None:
         if end - since < IN_TIME_US:
             return None
         return Layer.TECHNICAL, layers.NOT_DELIVERED
-    now, reason = answer
-    if now - since > IN_TIME_US:
+    answered_at, reason = answer
+    if answered_at - since > IN_TIME_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
     return (layer_of(reason, *families), reason) if reason else (None, "")
 
@@ -177,54 +180,64 @@ def _stop_of(answer: tuple[Micros, str] | None, since: Micros, end: Micros, *fam
 # ---- designations -------------------------------------------------------------------------------
 
 
-def _designations(run: _Run, scenario: Scenario, partners: "_Partners") -> Iterator[Crossing]:
+def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partners") -> Iterator[Crossing]:
     review_us = {office.code: office.review_us for office in scenario.offices}
-    for entry, extension in run.extensions.items():
+    for entry, extension in trace.extensions.items():
         event = extension.event
         for office in extension.to:
             reference = answer_reference(Digest(bytes.fromhex(entry)), office)
-            stop = _designation(run, extension, office, reference, review_us.get(office, 0))
+            stop = _judge_designation(trace, extension, office, reference, review_us.get(office, 0))
             if stop is None:
                 continue
+
             unjudged: frozenset[Layer] = frozenset()
-            if stop[0] is not Layer.TECHNICAL and stop[0] is not Layer.SEMANTIC and len(event.owners) > 1:
-                held = partners.of(office, event.kind).side.form.places["owner_shares"].held
-                if held is Held.NO:
+            stopped_at, _ = stop
+            if stopped_at not in {Layer.TECHNICAL, Layer.SEMANTIC} and len(event.owners) > 1:
+                records_shares = partners.get(office, event.kind).side.form.places["owner_shares"].held
+                if records_shares is Held.NO:
                     stop = (Layer.SEMANTIC, layers.NO_PLACE)
-                elif held is Held.UNKNOWN:
+                elif records_shares is Held.UNKNOWN:
                     unjudged = frozenset({Layer.SEMANTIC})
-            yield _crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
+            yield _build_crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
 
 
-def _designation(run: _Run, extension: _Extension, office: OfficeId, reference: str, review_us: Micros) -> _Stop | None:
-    since, known = min(extension.known.values()), extension.known.get(office)
-    if known is None:
-        return None if run.end - since < IN_TIME_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
-    if known - since > IN_TIME_US:
+def _judge_designation(
+    trace: _TraceIndex, extension: _Extension, office: OfficeId, reference: str, review_us: Micros
+) -> _Stop | None:
+    """Judge the delivery of a designation to the office, then its answer; None if it is too early to tell."""
+    sent_at = min(extension.known.values())
+    delivered_at = extension.known.get(office)
+    if delivered_at is None:
+        return None if trace.end - sent_at < IN_TIME_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
+    if delivered_at - sent_at > IN_TIME_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
-    in_time_us = review_us + IN_TIME_US
-    told = run.decided.get((office, reference))
-    if told is None:
-        return None if run.end - known < in_time_us else (Layer.ORGANISATIONAL, layers.NOT_ANSWERED)
-    now, entry = told
-    reason = entry.reason or _refusal(entry)
-    stop = (layer_of(reason, Family.RIGHTS), reason) if reason else (None, "")
-    late = now - known > in_time_us
-    return (Layer.ORGANISATIONAL, layers.ANSWERED_LATE) if late and stop[0] in {None, Layer.LEGAL} else stop
+
+    allowed_us = review_us + IN_TIME_US
+    answer = trace.decided.get((office, reference))
+    if answer is None:
+        return None if trace.end - delivered_at < allowed_us else (Layer.ORGANISATIONAL, layers.NOT_ANSWERED)
+
+    answered_at, entry = answer
+    reason = entry.reason or _read_refusal(entry)
+    layer = layer_of(reason, Family.RIGHTS) if reason else None
+    is_late = answered_at - delivered_at > allowed_us
+    if is_late and layer in {None, Layer.LEGAL}:
+        return Layer.ORGANISATIONAL, layers.ANSWERED_LATE
+    return layer, reason
 
 
-def _designated(event: EntryExecuted) -> tuple[OfficeId, ...]:
-    action = _action(event)
+def _read_designated_offices(event: EntryExecuted) -> tuple[OfficeId, ...]:
+    action = _decode_action(event)
     return action.to if isinstance(action, Extend) else ()
 
 
-def _refusal(event: EntryExecuted) -> str:
-    """Why the office refuses the right; empty when it takes it."""
-    action = _action(event)
+def _read_refusal(event: EntryExecuted) -> str:
+    """Return the reason for which the office's answer refuses protection; empty if it accepts."""
+    action = _decode_action(event)
     return action.reason if isinstance(action, Answer) and not action.accept else ""
 
 
-def _action(event: EntryExecuted) -> object:
+def _decode_action(event: EntryExecuted) -> object:
     try:
         content = SignedTransaction(event.body, event.signature).content
         return decode_action(content.kind, content.payload)
@@ -235,72 +248,77 @@ def _action(event: EntryExecuted) -> object:
 # ---- certificates -------------------------------------------------------------------------------
 
 
-def _certificates(run: _Run, scenario: Scenario, partners: "_Partners") -> Iterator[Crossing]:
+def _list_certificates(trace: _TraceIndex, scenario: Scenario, partners: "_Partners") -> Iterator[Crossing]:
     issuers = {step.id: step.act.at_office for step in scenario.steps if isinstance(step.act, Certify)}
     for step in scenario.steps:
         if not isinstance(step.act, Verify):
             continue
-        issuer, checker = issuers.get(step.act.certificate_of), step.act.at_office
-        asked = run.asked.get((checker, step.id))
-        if issuer is None or issuer == checker or asked is None:
+        issuer = issuers.get(step.act.certificate_of)
+        checker = step.act.at_office
+        request = trace.asked.get((checker, step.id))
+        if issuer is None or issuer == checker or request is None:
             continue
-        told = run.steps.get(step.id)
-        # An outdated certificate was read and understood: that is the answer, and no obstacle.
-        answer = None if told is None else (told[0], "" if told[1].outcome == "outdated" else told[1].reason)
-        stop = _stop_of(answer, asked.due, run.end, Family.CERTIFICATE, Family.RIGHTS)
+
+        answer = None
+        if step.id in trace.steps:
+            decided_at, decision = trace.steps[step.id]
+            # An outdated certificate was read and understood, so no layer stopped it.
+            answer = (decided_at, "" if decision.outcome == "outdated" else decision.reason)
+        stop = _judge_answer(answer, request.due, trace.end, Family.CERTIFICATE, Family.RIGHTS)
         if stop is None:
             continue
+
         unjudged: frozenset[Layer] = frozenset()
-        shown = run.at_check.get(step.id, {}).get((asked.right, issuer))
-        if shown is not None and stop[0] is not Layer.TECHNICAL:
-            read_as = partners.reading(issuer, checker, *shown)
-            if read_as is None:
+        kind_and_status = trace.at_check.get(step.id, {}).get((request.right, issuer))
+        if kind_and_status is not None and stop[0] is not Layer.TECHNICAL:
+            misreading = partners.find_misreading(issuer, checker, *kind_and_status)
+            if misreading is None:
                 unjudged = frozenset({Layer.SEMANTIC})
-            elif read_as:
-                stop = (Layer.SEMANTIC, read_as)
-        yield _crossing("certificate", step.id, step.verb, issuer, checker, stop, unjudged)
+            elif misreading:
+                stop = (Layer.SEMANTIC, misreading)
+        yield _build_crossing("certificate", step.id, step.verb, issuer, checker, stop, unjudged)
 
 
 class _Partners:
-    """The offices of the run as partners of an exchange, by kind of right; each worked out once."""
+    """The record forms and status codes of the run's offices, by kind of right. Each is computed once."""
 
     def __init__(self, scenario: Scenario, standards: Standards) -> None:
         self._profiles = {office.code: office.legal for office in scenario.offices}
         self._standards = standards
-        self._known: dict[tuple[OfficeId, str], Partner] = {}
+        self._cache: dict[tuple[OfficeId, str], Partner] = {}
 
-    def of(self, office: OfficeId, kind: str) -> Partner:
-        known = self._known.get((office, kind))
-        if known is None:
-            known = partner(self._profiles[office], _KINDS[kind], self._standards.model, self._standards.table)
-            self._known[office, kind] = known
-        return known
+    def get(self, office: OfficeId, kind: str) -> Partner:
+        cached = self._cache.get((office, kind))
+        if cached is None:
+            cached = partner(self._profiles[office], _KINDS[kind], self._standards.model, self._standards.table)
+            self._cache[office, kind] = cached
+        return cached
 
-    def reading(self, issuer: OfficeId, checker: OfficeId, kind: str, status: str) -> str | None:
-        """Why the checking office misreads this status; empty if it reads it correctly, None if that is unknown."""
-        meant = self.of(issuer, kind).side.codes.word(status)
-        if meant is None:
+    def find_misreading(self, issuer: OfficeId, checker: OfficeId, kind: str, status: str) -> str | None:
+        """Return why the checking office misreads this status; empty if it reads it correctly, None if unknown."""
+        issuer_meaning = self.get(issuer, kind).side.codes.word(status)
+        if issuer_meaning is None:
             return None
-        there = self.of(checker, kind).side.codes
-        if status not in there.codes:
+        checker_codes = self.get(checker, kind).side.codes
+        if status not in checker_codes.codes:
             return layers.NO_CODE
-        understood = there.word(status)
-        if understood is None:
+        checker_meaning = checker_codes.word(status)
+        if checker_meaning is None:
             return None
-        return "" if understood is meant else layers.READ_OTHERWISE
+        return "" if checker_meaning is issuer_meaning else layers.READ_OTHERWISE
 
 
 # ---- motions ------------------------------------------------------------------------------------
 
 
-def _motions(run: _Run) -> Iterator[Crossing]:
-    for event in run.motions:
+def _list_motions(trace: _TraceIndex) -> Iterator[Crossing]:
+    for event in trace.motions:
         reason = event.reason
         stop: _Stop = (layer_of(reason, Family.GOVERNANCE, Family.RIGHTS), reason) if reason else (None, "")
-        yield _crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
+        yield _build_crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
 
 
-def _crossing(
+def _build_crossing(
     sort: Sort,
     request: str,
     verb: str,
@@ -309,8 +327,8 @@ def _crossing(
     stop: _Stop,
     unjudged: frozenset[Layer] = frozenset(),
 ) -> Crossing:
-    layer, why = stop
-    return Crossing(sort, request, verb, sender, receiver, Handed(layer, unjudged), why)
+    layer, reason = stop
+    return Crossing(sort, request, verb, sender, receiver, Handed(layer, unjudged), reason)
 
 
 # ---- messages -----------------------------------------------------------------------------------
@@ -339,7 +357,7 @@ class Deliveries(Struct, frozen=True):
 
 
 def deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
-    """The messages of a run."""
+    """Count the messages of a run that were sent, lost and refused."""
     sent = lost = refused = 0
     for now, event in records:
         if type(event) is QuietSkipped:

@@ -1,4 +1,8 @@
-"""The fit of the constitutions of several ledgers, and beside it what the run showed. Reads the ecosystem's trace."""
+"""Compares how well the constitutions of linked ledgers fit with how often one followed the other's decisions.
+
+A ledger follows a decision of another by applying it too. The fit is the share of the sender's winning coalitions that
+the receiver would follow (`ipchain.governance.fit`). This module reads the trace of the whole ecosystem.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -23,7 +27,10 @@ from ipchain.trace import DecisionEnacted, Event, OnLedger
 
 
 class Constitutions:
-    """The constitution in force on each ledger, with the decisions that it followed."""
+    """Tracks the constitution in force on each ledger, including the decisions that it followed.
+
+    `of` has the constitutions by ledger, and `contents` the content of each motion by its step.
+    """
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger,)
 
@@ -36,25 +43,31 @@ class Constitutions:
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Apply a decision, once on each ledger."""
-        if type(event) is not OnLedger or type(seen := event.seen) is not DecisionEnacted or seen.obstacle:
+        if type(event) is not OnLedger:
             return
-        if (event.ledger, seen.motion) not in self._enacted:
-            self._enacted.add((event.ledger, seen.motion))
-            with suppress(GovernanceError):  # only on a ledger that has split, which its own checkers report
-                self.of[event.ledger] = amended(self.of[event.ledger], self.contents[seen.motion])
+        decision = event.seen
+        if type(decision) is not DecisionEnacted or decision.obstacle:
+            return
+        if (event.ledger, decision.motion) in self._enacted:
+            return
+
+        self._enacted.add((event.ledger, decision.motion))
+        with suppress(GovernanceError):  # only on a ledger that has forked, which its own checkers report
+            self.of[event.ledger] = amended(self.of[event.ledger], self.contents[decision.motion])
 
 
 def tests_of(scenario: Scenario, sender: str, receiver: str) -> dict[DecisionKind, Test]:
-    """The kinds of decision that the receiver follows, each with its test."""
+    """Return the kinds of decision that the receiver follows from the sender, each with the test it must pass."""
     link = link_between(scenario.links, sender, receiver)
     return dict(link.followed_by(receiver)) if link else {}
 
 
 class Cell(Struct, frozen=True):
-    """One ordered pair of ledgers and one kind of decision.
+    """The fit for one ordered pair of ledgers and one kind of decision.
 
-    Without a `test` the receiver does not follow, and the fits are what its own quota would give. A fit is None where
-    the coalitions are too many. `remedies` are for the constitutions at the end. Of `asked` decisions, `followed` were.
+    Without a `test` the receiver does not follow, and the fits are what its own quota would give. A fit is None if
+    there are too many coalitions to count. `remedies` apply to the constitutions at the end. The receiver answered
+    `asked` decisions, and `followed` this many of them.
     """
 
     kind: DecisionKind
@@ -69,31 +82,49 @@ class Cell(Struct, frozen=True):
 
 
 def matrix(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Iterator[Cell]:
-    """Every pair of consortia, for each kind of decision that any ledger follows or was shown."""
-    first, last = Constitutions(scenario), Constitutions(scenario, records)
+    """Yield a cell for every pair of consortia and each kind of decision that any ledger follows or was sent."""
+    initial = Constitutions(scenario)
+    final = Constitutions(scenario, records)
+
+    counts: Counter[tuple[DecisionKind, str, str, bool]] = Counter()
+    for (motion, sender, receiver), was_followed in _collect_answers(scenario, records).items():
+        kind = KIND_OF[type(final.contents[motion])]
+        counts[kind, sender, receiver, was_followed] += 1
+
+    used_kinds = {kind for link in scenario.links for rule in link.follows for kind in rule.decisions}
+    used_kinds |= {kind for kind, _, _, _ in counts}
+    following_ledgers = {name for link in scenario.links if link.follows for name in link.between}
+    ledger_names = [name for name in initial.of if name != scenario.registry or name in following_ledgers]
+
+    for kind in KINDS:
+        if kind not in used_kinds:
+            continue
+        for sender, receiver in permutations(ledger_names, 2):
+            test = tests_of(scenario, sender, receiver).get(kind)
+            fit_at_start = _try_compute_fit(initial.of[sender], initial.of[receiver], kind, test)
+            fit_at_end = _try_compute_fit(final.of[sender], final.of[receiver], kind, test)
+            remedies = None
+            if test:
+                with suppress(GameTooLarge):
+                    remedies = smallest_change(final.of[sender], final.of[receiver], kind, test)
+            followed = counts[kind, sender, receiver, True]
+            refused = counts[kind, sender, receiver, False]
+            yield Cell(kind, sender, receiver, test, fit_at_start, fit_at_end, remedies, followed + refused, followed)
+
+
+def _collect_answers(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> dict[tuple[str, str, str], bool]:
+    """Return by motion, sender and receiver whether the receiver followed a decision that it answered."""
     links = {link.id: link for link in scenario.links}
     answers: dict[tuple[str, str, str], bool] = {}
-    for one in Journeys(records):
-        if one.sent.kind == "decision" and one.taken_at is not None:
-            key = (one.sent.right, one.sender, links[one.sent.link].peer_of(one.sender))
-            answers[key] = answers.get(key, False) or one.has_effect
-    counts = Counter((KIND_OF[type(last.contents[key[0]])], key[1], key[2], was) for key, was in answers.items())
-    kinds = {kind for link in scenario.links for one in link.follows for kind in one.decisions}
-    kinds |= {key[0] for key in counts}
-    concerned = {name for link in scenario.links if link.follows for name in link.between}
-    names = [name for name in first.of if name != scenario.registry or name in concerned]
-    for kind in (kind for kind in KINDS if kind in kinds):
-        for sender, receiver in permutations(names, 2):
-            test = tests_of(scenario, sender, receiver).get(kind)
-            start, end = (_fit(one.of[sender], one.of[receiver], kind, test) for one in (first, last))
-            remedies = None
-            with suppress(GameTooLarge):
-                remedies = smallest_change(last.of[sender], last.of[receiver], kind, test) if test else None
-            followed, refused = (counts[kind, sender, receiver, was] for was in (True, False))
-            yield Cell(kind, sender, receiver, test, start, end, remedies, followed + refused, followed)
+    for journey in Journeys(records):
+        if journey.sent.kind == "decision" and journey.taken_at is not None:
+            receiver = links[journey.sent.link].peer_of(journey.sender)
+            key = (journey.sent.right, journey.sender, receiver)  # `right` names the motion here
+            answers[key] = answers.get(key, False) or journey.has_effect
+    return answers
 
 
-def _fit(sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test | None) -> Fit | None:
+def _try_compute_fit(sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test | None) -> Fit | None:
     try:
         return fit_of(sender, receiver, kind, test or DEFAULT_TEST)
     except GameTooLarge:

@@ -1,6 +1,6 @@
-"""The measures of a registry: how long a revoked key lives on, and how well spellings were resolved.
+"""Metrics of an identity registry: how long a revoked key stays valid, and how well holders' names were resolved.
 
-Precision and recall count pairs of records, as usual in record linkage. The truth is the `party` of each enrolment.
+Precision and recall count pairs of records, as usual in record linkage. The ground truth is each enrolment's `party`.
 """
 
 from collections import Counter
@@ -30,7 +30,7 @@ from ipchain.trace import Event, HolderNamed, KeyChanged, MembersBelieved, Membe
 
 
 class Pairs(Struct, frozen=True):
-    """Pairs of records: those under one identifier, those of one holder, and those that are both."""
+    """Counts of pairs of records: `joined` under one identifier, of one `true` holder, and both (`right`)."""
 
     joined: int
     true: int
@@ -38,27 +38,34 @@ class Pairs(Struct, frozen=True):
 
     @property
     def precision(self) -> Fraction | None:
-        """None where nothing was joined."""
+        """The share of joined pairs that are correct; None if nothing was joined."""
         return Fraction(self.right, self.joined) if self.joined else None
 
     @property
     def recall(self) -> Fraction | None:
-        """None where no holder has two records."""
+        """The share of true pairs that were joined; None if no holder has two records."""
         return Fraction(self.right, self.true) if self.true else None
 
 
 def pairs_of(records: Iterable[tuple[Hashable, Hashable]]) -> Pairs:
-    """Count from the identifier and the true holder of each record, in linear time."""
-    both = list(records)
-    groups = ([one[0] for one in both], [one[1] for one in both], both)
-    return Pairs(*(sum(comb(size, 2) for size in Counter[Hashable](group).values()) for group in groups))
+    """Count the pairs in linear time, from the identifier and the true holder of each record."""
+    labels = list(records)
+    return Pairs(
+        joined=_count_equal_pairs(identifier for identifier, _ in labels),
+        true=_count_equal_pairs(holder for _, holder in labels),
+        right=_count_equal_pairs(labels),
+    )
+
+
+def _count_equal_pairs(values: Iterable[Hashable]) -> int:
+    return sum(comb(size, 2) for size in Counter(values).values())
 
 
 class Revocation(Struct, frozen=True):
-    """An event key that the registry revoked at `at`. By ledger, when it stopped counting there; None if it has not.
+    """An event key that the registry revoked at `at`, and when each ledger stopped accepting it (None: not yet).
 
-    `for_entries` has the ledgers of its office. `for_proofs` has their neighbours, which take the key's signature on a
-    proof until they have the next list of signers.
+    `for_entries` has the ledgers of its office. `for_proofs` has their neighbours, which accept the key's signature on
+    a proof until they have the next list of signers.
     """
 
     office: OfficeId
@@ -68,18 +75,21 @@ class Revocation(Struct, frozen=True):
 
     @property
     def counts_on(self) -> tuple[str, ...]:
-        """The ledgers on which the key still counts."""
-        return tuple(sorted({name for name, at in (*self.for_entries.items(), *self.for_proofs.items()) if at is None}))
+        """The ledgers that still accept the key."""
+        endings = (*self.for_entries.items(), *self.for_proofs.items())
+        return tuple(sorted({ledger for ledger, ended_at in endings if ended_at is None}))
 
     @property
     def took_us(self) -> Micros | None:
-        """Until it counted nowhere; None while it does."""
+        """The time until no ledger accepted the key; None while one still does."""
+        if self.counts_on:
+            return None
         moments = (*self.for_entries.values(), *self.for_proofs.values())
-        return None if self.counts_on else max(at or 0 for at in moments) - self.at
+        return max(moment or 0 for moment in moments) - self.at
 
 
 class Identities:
-    """The fold of revocations, and of each ledger's newest word on each record."""
+    """Collects key revocations, and in `named` the latest holder identifier of each record on each ledger."""
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
 
@@ -89,81 +99,105 @@ class Identities:
         self._scenario = scenario
         self._links = {link.id: link for link in scenario.links}
         self._revoked: dict[str, tuple[OfficeId, Micros]] = {}
-        self._ended: dict[tuple[str, str], Micros] = {}
+        self._key_ended_at: dict[tuple[str, str], Micros] = {}
         """By ledger and key. A key may be replaced before it is revoked."""
-        self._ended_in: dict[tuple[str, Height], list[KeyChanged]] = {}
+        self._keys_ended_by_block: dict[tuple[str, Height], list[KeyChanged]] = {}
         self._handovers: dict[str, list[tuple[str, str, int]]] = {}
-        """By key: link, receiver and epoch of each first list of signers without it."""
-        self._believed: dict[tuple[str, str], list[tuple[int, Micros]]] = {}
+        """By key: the link, receiver and epoch of each first list of signers without it."""
+        self._accepted_epochs: dict[tuple[str, str], list[tuple[int, Micros]]] = {}
+        """By link and receiving ledger: the epoch of each list of signers that it accepted, and when."""
         for now, event in records:
             self.observe(now, event)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """One event of a ledger."""
+        """Process one event of a ledger."""
         if type(event) is RunEnded:
             self.end = now
         if type(event) is not OnLedger:
             return
-        seen, ledger = event.seen, event.ledger
-        if type(seen) is HolderNamed:
-            self.named[ledger][seen.record] = seen
-        elif type(seen) is KeyChanged and seen.role == KeyRole.EVENT.value:
-            if seen.revoked and ledger == self._scenario.registry:
-                self._revoked.setdefault(seen.old, (seen.owner, now))
-            if (ledger, seen.old) not in self._ended:
-                self._ended[ledger, seen.old] = now
-                self._ended_in.setdefault((ledger, seen.height), []).append(seen)
-        elif type(seen) is MembersListed:
-            handover = (seen.link, self._links[seen.link].peer_of(ledger), seen.epoch)
-            for one in self._ended_in.get((ledger, seen.height), ()):
-                if one.owner in seen.members:
-                    self._handovers.setdefault(one.old, []).append(handover)
-        elif type(seen) is MembersBelieved:
-            self._believed.setdefault((seen.link, ledger), []).append((seen.epoch, now))
+
+        ledger_event = event.seen
+        ledger = event.ledger
+        if type(ledger_event) is HolderNamed:
+            self.named[ledger][ledger_event.record] = ledger_event
+        elif type(ledger_event) is KeyChanged and ledger_event.role == KeyRole.EVENT.value:
+            old_key = ledger_event.old
+            if ledger_event.revoked and ledger == self._scenario.registry:
+                self._revoked.setdefault(old_key, (ledger_event.owner, now))
+            if (ledger, old_key) not in self._key_ended_at:
+                self._key_ended_at[ledger, old_key] = now
+                self._keys_ended_by_block.setdefault((ledger, ledger_event.height), []).append(ledger_event)
+        elif type(ledger_event) is MembersListed:
+            receiver = self._links[ledger_event.link].peer_of(ledger)
+            handover = (ledger_event.link, receiver, ledger_event.epoch)
+            for key_change in self._keys_ended_by_block.get((ledger, ledger_event.height), ()):
+                if key_change.owner in ledger_event.members:
+                    self._handovers.setdefault(key_change.old, []).append(handover)
+        elif type(ledger_event) is MembersBelieved:
+            self._accepted_epochs.setdefault((ledger_event.link, ledger), []).append((ledger_event.epoch, now))
 
     @property
     def revocations(self) -> dict[str, Revocation]:
-        """By the key in hexadecimal, in order."""
-        return {key: self._revocation(key, office, at) for key, (office, at) in self._revoked.items()}
+        """The revocations in order, by the key in hexadecimal."""
+        return {
+            key: self._build_revocation(key, office, revoked_at) for key, (office, revoked_at) in self._revoked.items()
+        }
 
-    def _revocation(self, key: str, office: OfficeId, at: Micros) -> Revocation:
-        def last(moments: Sequence[Micros | None]) -> Micros | None:
-            return None if None in moments else max(at, *(one or 0 for one in moments))
+    def _build_revocation(self, key: str, office: OfficeId, revoked_at: Micros) -> Revocation:
+        def find_latest(moments: Sequence[Micros | None]) -> Micros | None:
+            """Return the latest moment, but not one before the revocation; None if one is still missing."""
+            if None in moments:
+                return None
+            return max(revoked_at, *(moment or 0 for moment in moments))
 
-        seats = (one.name for one in self._scenario.ledgers if office in one.offices)
-        heard: dict[str, list[Micros | None]] = {}
-        for link, receiver, epoch in self._handovers.get(key, ()):
-            later = (when for believed, when in self._believed.get((link, receiver), ()) if believed >= epoch)
-            heard.setdefault(receiver, []).append(next(later, None))
-        for_entries = {name: last([self._ended.get((name, key))]) for name in seats}
-        return Revocation(office, at, for_entries, {name: last(moments) for name, moments in heard.items()})
+        own_ledgers = (ledger.name for ledger in self._scenario.ledgers if office in ledger.offices)
+        for_entries = {name: find_latest([self._key_ended_at.get((name, key))]) for name in own_ledgers}
+
+        handover_times: dict[str, list[Micros | None]] = {}
+        for link, receiver, handover_epoch in self._handovers.get(key, ()):
+            accepted = self._accepted_epochs.get((link, receiver), ())
+            accepted_at = next((moment for epoch, moment in accepted if epoch >= handover_epoch), None)
+            handover_times.setdefault(receiver, []).append(accepted_at)
+        for_proofs = {name: find_latest(moments) for name, moments in handover_times.items()}
+        return Revocation(office, revoked_at, for_entries, for_proofs)
 
     @property
     def pairs(self) -> Pairs:
-        """How the registry's identifiers compare with the truth now."""
-        return pairs_of((one.holder, one.party) for one in self.named.get(self._scenario.registry, {}).values())
+        """How the registry's current identifiers compare with the ground truth."""
+        enrolments = self.named.get(self._scenario.registry, {}).values()
+        return pairs_of((enrolment.holder, enrolment.party) for enrolment in enrolments)
 
-    def figure(self, metric: str, stat: str, cut: SampleFilter) -> ValueAndCount:
-        """A revocation that has not reached every ledger counts with the time until the end of the run."""
+    def figure(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        """Compute a statistic of one metric of the registry.
+
+        A revocation that has not reached every ledger counts with the time until the end of the run.
+        """
         if metric == "revocation_time":
-            took = (
-                (one, cut.end - one.at if one.took_us is None else one.took_us) for one in self.revocations.values()
-            )
-            return of_samples(
-                stat, chosen([Sample(one.at, one.at + us, us, office=one.office) for one, us in took], cut)
-            )
+            samples = []
+            for revocation in self.revocations.values():
+                took_us = revocation.took_us
+                if took_us is None:
+                    took_us = sample_filter.end - revocation.at
+                samples.append(Sample(revocation.at, revocation.at + took_us, took_us, office=revocation.office))
+            return of_samples(stat, chosen(samples, sample_filter))
+
         pairs = self.pairs
-        return (pairs.precision, pairs.joined) if metric == "holder_precision" else (pairs.recall, pairs.true)
+        if metric == "holder_precision":
+            return pairs.precision, pairs.joined
+        return pairs.recall, pairs.true
 
     def gauge(self, metric: str) -> MetricFold:
-        """The metric for the checker of a limit."""
-        return MetricFold(lambda stat, cut: self.figure(metric, stat, cut), self)
+        """Build the metric for the checker of a limit."""
+        return MetricFold(lambda stat, sample_filter: self.figure(metric, stat, sample_filter), self)
 
 
 def measure_registry(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
-    """Nothing without a registry."""
+    """Measure all metrics of the registry; empty if the scenario has none."""
     if not scenario.registry:
         return ()
     fold = Identities(scenario, records)
-    cut = SampleFilter(((scenario.warm_up_us, fold.end + 1),), fold.end)
-    return tuple(measured(one, partial(fold.figure, name, cut=cut), {}) for name, one in REGISTRY_METRICS.items())
+    sample_filter = SampleFilter(((scenario.warm_up_us, fold.end + 1),), fold.end)
+    return tuple(
+        measured(metric, partial(fold.figure, name, sample_filter=sample_filter), {})
+        for name, metric in REGISTRY_METRICS.items()
+    )

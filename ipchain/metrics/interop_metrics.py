@@ -1,6 +1,6 @@
-"""The measures of interoperability as metrics. Each is taken over the whole run, warm-up included.
+"""Exposes the measures of interoperability as metrics. Each is taken over the whole run, warm-up included.
 
-Not here: how they are computed (`interoperability`).
+The measures themselves are computed in `interoperability`.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -22,7 +22,7 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.trace import Event
 
 _NOT_MEASURED: Final[ValueAndCount] = (None, 0)
-_OVER_PAIRS: Final[Mapping[str, Callable[[Sequence[Fraction]], Fraction]]] = {"min": min, "mean": mean, "max": max}
+_PAIR_STATISTICS: Final[Mapping[str, Callable[[Sequence[Fraction]], Fraction]]] = {"min": min, "mean": mean, "max": max}
 
 Rule = Callable[[Interoperability, str, OfficeId | None], ValueAndCount]
 """Takes a statistic from the measures of a run, for one office or for all."""
@@ -38,83 +38,84 @@ class InteropSource:
         self.measures: Interoperability | None = None
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Nothing is watched."""
+        """Do nothing: no event is watched."""
 
 
 def find_requested(scenario: Scenario, compared: Iterable[str] = ()) -> frozenset[str]:
     """Find the metrics of this module that a limit or a question of the scenario names, or that are `compared`."""
-    limited = (expectation.check.metric for expectation in scenario.expect if isinstance(expectation.check, Limit))
-    asked = (question.name for question in scenario.ask if question.kind == "metric")
-    return frozenset((*limited, *asked, *compared)).intersection(RULES)
+    in_limits = (expectation.check.metric for expectation in scenario.expect if isinstance(expectation.check, Limit))
+    in_questions = (question.name for question in scenario.ask if question.kind == "metric")
+    return frozenset((*in_limits, *in_questions, *compared)).intersection(RULES)
 
 
-def _round_trip(measures: Interoperability, office: OfficeId | None) -> Trip:
+def _sum_round_trips(measures: Interoperability, office: OfficeId | None) -> Trip:
     return together(trip for (home, _), trip in measures.losses.items() if office in {None, home})
 
 
-def _round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    trip = _round_trip(measures, office)
+def _measure_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+    trip = _sum_round_trips(measures, office)
     return trip.loss, trip.fields
 
 
-def _certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    trip = _round_trip(measures, office)
+def _measure_certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+    trip = _sum_round_trips(measures, office)
     return trip.least, trip.fields
 
 
-def _rates(measures: Interoperability, office: OfficeId | None) -> tuple[Passed, ...]:
+def _get_pass_rates(measures: Interoperability, office: OfficeId | None) -> tuple[Passed, ...]:
     return measures.layers.rates if office is None else measures.layers.by_office[office]
 
 
 def _pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    counts = next(counts for counts in _rates(measures, office) if counts.layer is layer)
+    counts = next(counts for counts in _get_pass_rates(measures, office) if counts.layer is layer)
     return counts.rate, counts.reached
 
 
-def _strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    rates = _rates(measures, office)
+def _measure_strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+    rates = _get_pass_rates(measures, office)
     strict = score(rates).strict
     return _NOT_MEASURED if strict is None else (strict, rates[0].reached)
 
 
-def _weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    rates = _rates(measures, office)
+def _measure_weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+    rates = _get_pass_rates(measures, office)
     weakest = score(rates).weakest
     return _NOT_MEASURED if weakest is None else (weakest, rates[0].reached)
 
 
-def _divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
+def _measure_divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     if len(measures.offices) < 2:
         return _NOT_MEASURED
     return measures.divergence.share, measures.divergence.rights
 
 
-def _staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
-    """Each reader is a sample. The age is cut to whole microseconds, like every other time."""
+def _measure_staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
+    """Measure staleness with each reader as a sample. The age is truncated to microseconds, like every time."""
     staleness = measures.staleness
     age_us = staleness.p95_us if office is None else staleness.by_reader.get(office)
     if age_us is None:
         return _NOT_MEASURED
-    return Fraction(int(age_us)), len(staleness.by_reader) if office is None else 1
+    sample_count = len(staleness.by_reader) if office is None else 1
+    return Fraction(int(age_us)), sample_count
 
 
-def _deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
+def _measure_deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     claims = survival(measures.claims)
     return claims.share, claims.without
 
 
-def _over_pairs(
+def _measure_over_pairs(
     value_of: Callable[[Pair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
 ) -> ValueAndCount:
-    """Each ordered pair of offices for which the value is defined is a sample."""
+    """Take a statistic over the ordered pairs of offices for which the value is defined."""
     values = [value for value in map(value_of, measures.pairs) if value is not None]
-    if not values or stat not in _OVER_PAIRS:
+    if not values or stat not in _PAIR_STATISTICS:
         return _NOT_MEASURED
-    return _OVER_PAIRS[stat](values), len(values)
+    return _PAIR_STATISTICS[stat](values), len(values)
 
 
-def _status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
-    """Each meaning whose labels can be compared is a sample."""
+def _measure_status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
+    """Count the meanings with contradictory labels. Each meaning whose labels can be compared is a sample."""
     groups = measures.synonyms
     if not groups:
         return _NOT_MEASURED
@@ -123,23 +124,25 @@ def _status_contradictions(measures: Interoperability, _stat: str, _office: Offi
 
 def _bind(rule: Rule, folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     source = folds.of(InteropSource)
-    return lambda stat, cut: _NOT_MEASURED if source.measures is None else rule(source.measures, stat, cut.office)
+    return lambda stat, sample_filter: (
+        _NOT_MEASURED if source.measures is None else rule(source.measures, stat, sample_filter.office)
+    )
 
 
 _RULES: Final[Mapping[str, Rule]] = {
-    "round_trip_loss": _round_trip_loss,
-    "certain_round_trip_loss": _certain_round_trip_loss,
+    "round_trip_loss": _measure_round_trip_loss,
+    "certain_round_trip_loss": _measure_certain_round_trip_loss,
     **{f"{layer.value}_pass_rate": partial(_pass_rate, layer) for layer in Layer},
-    "strict_score": _strict_score,
-    "weakest_link": _weakest_link,
-    "divergence": _divergence,
-    "staleness": _staleness,
-    "deadlines_met": _deadlines_met,
-    "mapping_coverage": partial(_over_pairs, attrgetter("model.coverage.share")),
-    "sourced_mapping_coverage": partial(_over_pairs, attrgetter("sources.coverage.share")),
-    "status_agreement": partial(_over_pairs, attrgetter("model.kappa.value")),
-    "sourced_status_agreement": partial(_over_pairs, attrgetter("sources.kappa.value")),
-    "status_contradictions": _status_contradictions,
+    "strict_score": _measure_strict_score,
+    "weakest_link": _measure_weakest_link,
+    "divergence": _measure_divergence,
+    "staleness": _measure_staleness,
+    "deadlines_met": _measure_deadlines_met,
+    "mapping_coverage": partial(_measure_over_pairs, attrgetter("model.coverage.share")),
+    "sourced_mapping_coverage": partial(_measure_over_pairs, attrgetter("sources.coverage.share")),
+    "status_agreement": partial(_measure_over_pairs, attrgetter("model.kappa.value")),
+    "sourced_status_agreement": partial(_measure_over_pairs, attrgetter("sources.kappa.value")),
+    "status_contradictions": _measure_status_contradictions,
 }
 
 RULES: Final[Mapping[str, MakeRule]] = {name: partial(_bind, rule) for name, rule in _RULES.items()}

@@ -1,12 +1,12 @@
-"""The interoperability of a run: layers, agreement of labels, loss of records, divergence, staleness, deadlines.
+"""Measures the interoperability of a run: layers, agreement of labels, data loss, divergence, staleness, deadlines.
 
-They come from the trace, the profiles of the run's offices, and the shipped standards. The metrics
-(`interop_metrics`) and the page of a run read the same `Interoperability`.
+The measures come from the trace, the profiles of the run's offices, and the shipped standards. The metrics
+(`interop_metrics`) and the report page of a run read the same `Interoperability`.
 Every share is an exact fraction with its counts beside it; what a run cannot show is None, never 0 or 1.
 Definitions, units, sources and limits: docs/interoperability.md.
 
-Not here: legal effect of licences and transfers (`ipchain.rights.legal_effect`), what would be a good figure, and
-identity resolution: parties have one name at all offices, so that no run has anything to resolve.
+The legal effect of licences and assignments is in `ipchain.rights.legal_effect`. No target values are set here.
+Identity resolution is not measured here, because parties have the same name at all offices.
 """
 
 from collections import Counter, defaultdict
@@ -35,42 +35,50 @@ from ipchain.scenario.parts import neighbours_of
 from ipchain.trace import Event, Sent
 
 Route = tuple[OfficeId, OfficeId]
-"""An ordered pair: the office whose record it is, and the one it goes to and comes back from."""
+"""An ordered pair of offices: the one that owns a record, and the one through which it makes a round trip."""
 
 
 def losses(
     on_record: Mapping[Shape, int], profiles: Mapping[OfficeId, LegalProfile], standards: Standards
 ) -> Mapping[Route, Trip]:
-    """The data that records lose on a round trip between two offices. Routes without a record are left out.
+    """Measure the data that records lose on a round trip between two offices. Routes without a record are left out.
 
-    Records of one shape lose the same, and so do offices with one law, so each such trip is made once.
+    Records of the same shape lose the same data, and so do offices with the same law, so each such trip is made once.
     """
     kinds = dict.fromkeys(shape.kind for shape in on_record)
     sides = {
         office: {kind: nameless(partner(profile, kind, standards.model, standards.table)).side for kind in kinds}
         for office, profile in profiles.items()
     }
-    every = list(sides.values())
-    alike = {office: every.index(own) for office, own in sides.items()}
-    found: dict[Route, Trip] = {}
+    all_sides = list(sides.values())
+    first_equal_index = {office: all_sides.index(office_sides) for office, office_sides in sides.items()}
+
+    trips: dict[Route, Trip] = {}
     for home in profiles:
         records = [(shape.record(), count) for shape, count in on_record.items() if shape.office == home]
-        known: dict[int, Trip] = {}
-        for via in (office for office in profiles if office != home and records):
-            if alike[via] not in known:
-                known[alike[via]] = together(
-                    there_and_back(one, sides[home][one.kind], standards.model, sides[via][one.kind]).times(count)
-                    for one, count in records
+        if not records:
+            continue
+        trip_cache: dict[int, Trip] = {}
+        for via in profiles:
+            if via == home:
+                continue
+            cache_key = first_equal_index[via]
+            if cache_key not in trip_cache:
+                trip_cache[cache_key] = together(
+                    there_and_back(record, sides[home][record.kind], standards.model, sides[via][record.kind]).times(
+                        count
+                    )
+                    for record, count in records
                 )
-            found[home, via] = known[alike[via]]
-    return found
+            trips[home, via] = trip_cache[cache_key]
+    return trips
 
 
 class LayerCounts(Struct, frozen=True):
-    """Of `exchanges` in a run, `through` passed all layers.
+    """The results by layer. Of `exchanges` in a run, `through` passed all layers.
 
-    `rates` are the layers from below, `by_office` those of what each office received; `stops` counts what was stopped,
-    by layer and code.
+    `rates` has the pass rate of each layer, lowest first, and `by_office` the same for what each office received.
+    `stops` counts the stopped exchanges by layer and reason code.
     """
 
     exchanges: int
@@ -92,16 +100,18 @@ def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> 
         received[exchange.receiver].append(exchange.handed)
 
     outcomes = Counter((exchange.handed.stopped, exchange.why) for exchange in exchanges)
+    stops = {}
+    for layer in Layer:
+        reasons = sorted(reason for stopped_at, reason in outcomes if stopped_at is layer)
+        for reason in reasons:
+            stops[layer, reason] = outcomes[layer, reason]
+
     return LayerCounts(
         exchanges=len(exchanges),
-        through=sum(count for (stopped, _), count in outcomes.items() if stopped is None),
+        through=sum(count for (stopped_at, _), count in outcomes.items() if stopped_at is None),
         rates=pass_rates([exchange.handed for exchange in exchanges]),
         by_office={office: pass_rates(received[office]) for office in offices},
-        stops={
-            (layer, why): outcomes[layer, why]
-            for layer in Layer
-            for why in sorted(why for stopped, why in outcomes if stopped is layer)
-        },
+        stops=stops,
     )
 
 
@@ -147,7 +157,7 @@ class Interoperability:
 
     @cached_property
     def divergence(self) -> Divergence:
-        """The rights on which the copies differed for too long."""
+        """The rights on which the offices' replicas differed for too long."""
         return divergence(self._events, self.offices)
 
     @cached_property
@@ -181,7 +191,8 @@ class Interoperability:
     @cached_property
     def _replayed(self) -> tuple[tuple[Claim, ...], Mapping[Shape, int]]:
         """The claims, and the records at the end. One replay gives both."""
-        scenario, events = self._scenario, self._events
+        scenario = self._scenario
+        events = self._events
         calendar = legal_calendar(scenario.calendar, events)
         run = replay(events, self._profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
         if self._on_record is not None:

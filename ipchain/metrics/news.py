@@ -1,4 +1,7 @@
-"""When each change of a shared record reached the other ledgers. It reads the trace of the ecosystem."""
+"""Tracks when each change of a shared record reached the other ledgers, from the trace of the whole ecosystem.
+
+A shared record consists of versioned items. A ledger sends the items that it changes ("news") over its links.
+"""
 
 from collections.abc import Iterator
 
@@ -11,7 +14,7 @@ from ipchain.trace import Event, ItemsCopied, ItemsKept, ItemsListed, OnLedger
 
 
 class Change(Struct):
-    """What one request wrote of one right on one ledger: the version of each item."""
+    """The items of one right that one request wrote on one ledger, with the version of each."""
 
     ledger: str
     right: str
@@ -20,14 +23,18 @@ class Change(Struct):
 
     @property
     def telling(self) -> dict[Key, int]:
-        """Its items without the list of dealings, which no rule reads, if it has others."""
-        return {key: one for key, one in self.versions.items() if shared_as(key[0]) != "dealings"} or self.versions
+        """Its items without the list of dealings, which no rule reads, unless that is all it has."""
+        relevant = {key: version for key, version in self.versions.items() if shared_as(key[0]) != "dealings"}
+        return relevant or self.versions
 
 
 class Spread:
-    """The fold. `changes` are by ledger, right and reference; `held` has each ledger's version of each item."""
+    """Collects the changes of shared records, and their copies on other ledgers.
 
-    __slots__ = ("_copied", "_links", "_since", "_waiting", "changes", "crossed_links", "held")
+    `changes` are by ledger, right and reference. `held` has the version of each item, by ledger and right.
+    """
+
+    __slots__ = ("_copies", "_first_seen_at", "_in_transit", "_links", "changes", "crossed_links", "held")
 
     def __init__(self, scenario: Scenario) -> None:
         self._links = {link.id: link for link in scenario.links}
@@ -35,54 +42,70 @@ class Spread:
         self.held: dict[tuple[str, str], dict[Key, int]] = {}
         self.crossed_links: dict[tuple[str, str], None] = {}
         """The pairs of a right and a link on which it is published."""
-        self._since: dict[str, dict[str, Micros]] = {}
-        """By right and ledger: when that got it."""
-        self._copied: dict[tuple[str, str, Key], list[tuple[int, Micros]]] = {}
-        self._waiting: dict[str, dict[tuple[str, str], int]] = {}
-        """By undivided right, link and receiver: the number of the last news that is on its way."""
+        self._first_seen_at: dict[str, dict[str, Micros]] = {}
+        """By right and ledger: when that ledger first had the right."""
+        self._copies: dict[tuple[str, str, Key], list[tuple[int, Micros]]] = {}
+        """By ledger, right and item: each version that was copied, and when."""
+        self._in_transit: dict[str, dict[tuple[str, str], int]] = {}
+        """By undivided right, then by link and receiver: the number of the last update that is in transit."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Items were written, listed or copied."""
-        seen = event.seen if type(event) is OnLedger else None
-        if type(event) is not OnLedger or not isinstance(seen, ItemsKept | ItemsListed | ItemsCopied):
+        """Note that items were written, sent or copied."""
+        if type(event) is not OnLedger:
             return
-        ledger, right = event.ledger, seen.right
-        waiting, held = self._waiting.setdefault(right.partition("/")[0], {}), self.held.setdefault((ledger, right), {})
-        self._since.setdefault(right, {}).setdefault(ledger, now)
-        if isinstance(seen, ItemsKept):
-            written = {item.key: item.version for item in decode_items(seen.items)}
-            self.changes.setdefault((ledger, right, seen.reference), Change(ledger, right, now)).versions |= written
-            held |= written
-        elif isinstance(seen, ItemsListed):
-            self.crossed_links[right, seen.link] = None
-            waiting[seen.link, self._links[seen.link].peer_of(ledger)] = seen.number
+        update = event.seen
+        if not isinstance(update, ItemsKept | ItemsListed | ItemsCopied):
+            return
+
+        ledger = event.ledger
+        right = update.right
+        in_transit = self._in_transit.setdefault(right.partition("/")[0], {})
+        versions = self.held.setdefault((ledger, right), {})
+        self._first_seen_at.setdefault(right, {}).setdefault(ledger, now)
+
+        if isinstance(update, ItemsKept):
+            written = {item.key: item.version for item in decode_items(update.items)}
+            change = self.changes.setdefault((ledger, right, update.reference), Change(ledger, right, now))
+            change.versions |= written
+            versions |= written
+        elif isinstance(update, ItemsListed):
+            self.crossed_links[right, update.link] = None
+            receiver = self._links[update.link].peer_of(ledger)
+            in_transit[update.link, receiver] = update.number
         else:
-            held.update(seen.newer)
-            for key, version in seen.newer:
-                self._copied.setdefault((ledger, right, key), []).append((version, now))
-            if waiting.get((seen.link, ledger), seen.number + 1) <= seen.number:
-                del waiting[seen.link, ledger]
+            versions.update(update.newer)
+            for key, version in update.newer:
+                self._copies.setdefault((ledger, right, key), []).append((version, now))
+            last_sent = in_transit.get((update.link, ledger))
+            if last_sent is not None and last_sent <= update.number:
+                del in_transit[update.link, ledger]
 
     def is_on_its_way(self, right: str) -> bool:
-        """True while news of a right, or of its divisions, has left a ledger and not reached the next."""
-        return bool(self._waiting.get(right.partition("/")[0]))
+        """Return whether an update of the right, or of its divisions, has left a ledger and not reached the next."""
+        return bool(self._in_transit.get(right.partition("/")[0]))
 
     def arrival(self, change: Change, ledger: str) -> Micros | None:
-        """When a ledger had what the rules read of a change; None if it has not."""
-        moments = [self._arrival(change, ledger, key) for key in change.telling]
-        return None if None in moments else max(filter(None, moments), default=None)
+        """Return when the ledger had all items of the change that rules read; None if it does not have them."""
+        moments = [self._find_item_arrival(change, ledger, key) for key in change.telling]
+        if None in moments:
+            return None
+        return max(filter(None, moments), default=None)
 
-    def _arrival(self, change: Change, ledger: str, key: Key) -> Micros | None:
-        copies = self._copied.get((ledger, change.right, key), ())
-        return next((at for version, at in copies if version >= change.versions[key]), None)
+    def _find_item_arrival(self, change: Change, ledger: str, key: Key) -> Micros | None:
+        copies = self._copies.get((ledger, change.right, key), ())
+        return next((copied_at for version, copied_at in copies if version >= change.versions[key]), None)
 
     def last_copies(self, end: Micros) -> Iterator[tuple[Change, Micros]]:
-        """Each published change, and when the last ledger that had the right copied it; `end` if one still waits."""
+        """Yield each published change, and when the last ledger that had the right copied it.
+
+        A change that is still in transit gets the time `end`.
+        """
         for change in self.changes.values():
-            others = [one for one, since in self._since[change.right].items() if since <= change.at]
-            moments = [
-                self._arrival(change, one, key) for one in others if one != change.ledger for key in change.versions
+            first_seen_at = self._first_seen_at[change.right]
+            receivers = [
+                ledger for ledger, since in first_seen_at.items() if since <= change.at and ledger != change.ledger
             ]
+            moments = [self._find_item_arrival(change, ledger, key) for ledger in receivers for key in change.versions]
             if None in moments and self.is_on_its_way(change.right):
                 yield change, end
             elif any(moments):

@@ -1,8 +1,9 @@
-"""The way of each packet between ledgers, and the measures of the links. They read the trace of the ecosystem."""
+"""Tracks each packet between ledgers and computes the metrics of their links, from the trace of the ecosystem."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
+from itertools import pairwise
 from typing import Final
 
 from msgspec import Struct
@@ -39,9 +40,10 @@ from ipchain.trace import (
 
 
 class Journey(Struct):
-    """One packet. Each time is that of the first office to execute the entry; None if it never came to that.
+    """The round trip of one packet. Each time is that of the first office to execute the entry; None if none did.
 
-    `carried_at` and `carried_back_at` are when the proofs that counted were handed in. `reason` is the receiver's.
+    The receiver executes the packet at `taken_at`, and the sender its answer at `settled_at`. `carried_at` and
+    `carried_back_at` are when relayers submitted the proofs that counted. `reason` is why the receiver refused it.
     """
 
     sender: str
@@ -54,13 +56,14 @@ class Journey(Struct):
     reason: str = ""
     signers: tuple[OfficeId, ...] = ()
     settled_as: str = ""
-    """The reason that the sender entered. It differs from `reason` after a lapse, a release or a lie."""
+    """The reason that the sender recorded. It differs from `reason` after a lapse, a release or a forged answer."""
 
     @property
     def arrived_at(self) -> Micros | None:
-        """When a title was on a ledger again, there or at home; None while it is on its way."""
-        moments = (self.taken_at if self.has_effect else None, self.settled_at if self.settled_as else None)
-        return min((moment for moment in moments if moment is not None), default=None)
+        """When a moved title was on a ledger again, the receiver's or the sender's; None while it is in transit."""
+        entered_at = self.taken_at if self.has_effect else None
+        returned_at = self.settled_at if self.settled_as else None
+        return min((moment for moment in (entered_at, returned_at) if moment is not None), default=None)
 
     @property
     def step(self) -> str:
@@ -69,7 +72,7 @@ class Journey(Struct):
 
     @property
     def has_effect(self) -> bool:
-        """True if the receiver entered it."""
+        """True if the receiver recorded it."""
         return self.taken_at is not None and not self.reason
 
     @property
@@ -79,17 +82,19 @@ class Journey(Struct):
 
     @property
     def parts_us(self) -> tuple[Micros, ...] | None:
-        """The times of `PARTS`, which sum to its crossing time; None until it is settled."""
+        """The durations of the stages in `PARTS`, which sum to its crossing time; None until it is settled."""
         moments = [self.sent_at, self.carried_at, self.taken_at, self.carried_back_at, self.settled_at]
-        known = [moment for moment in moments if moment is not None]
-        return tuple(known[n + 1] - known[n] for n in range(len(PARTS))) if known == moments else None
+        known_moments = [moment for moment in moments if moment is not None]
+        if len(known_moments) < len(moments):
+            return None
+        return tuple(later - earlier for earlier, later in pairwise(known_moments))
 
 
 PARTS: Final = ("carrying", "ordering there", "way back", "ordering here")
 
 
 class Journeys:
-    """The fold of all packets, in the order of sending."""
+    """Collects the journeys of all packets, in the order of sending."""
 
     __slots__ = ("_carried_at", "by_packet", "end")
 
@@ -112,82 +117,90 @@ class Journeys:
         elif type(event) is ProofCarried:
             self._carried_at[event.ledger, event.reference] = now
         elif type(event) is OnLedger:
-            seen = event.seen
-            if type(seen) is PacketSent and seen.kind not in {"heartbeat", *OF_THE_BORDER}:
-                self.by_packet.setdefault(seen.packet, Journey(event.ledger, seen, now))
-            elif isinstance(seen, PacketHeld | PacketTaken | PacketSettled) and (
-                one := self.by_packet.get(seen.packet)
-            ):
-                carried_at = self._carried_at.get((event.ledger, seen.reference))
-                if type(seen) is not PacketSettled and not one.signers:
-                    one.carried_at, one.signers = carried_at, seen.signers
-                if type(seen) is PacketTaken and one.taken_at is None:
-                    one.taken_at, one.reason = now, seen.reason
-                elif type(seen) is PacketSettled and one.settled_at is None:
-                    one.carried_back_at, one.settled_at, one.settled_as = carried_at, now, seen.reason
+            packet_event = event.seen
+            if type(packet_event) is PacketSent and packet_event.kind not in {"heartbeat", *OF_THE_BORDER}:
+                self.by_packet.setdefault(packet_event.packet, Journey(event.ledger, packet_event, now))
+            elif isinstance(packet_event, PacketHeld | PacketTaken | PacketSettled):
+                journey = self.by_packet.get(packet_event.packet)
+                if journey is None:
+                    return
+
+                carried_at = self._carried_at.get((event.ledger, packet_event.reference))
+                if type(packet_event) is not PacketSettled and not journey.signers:
+                    journey.carried_at = carried_at
+                    journey.signers = packet_event.signers
+                if type(packet_event) is PacketTaken and journey.taken_at is None:
+                    journey.taken_at = now
+                    journey.reason = packet_event.reason
+                elif type(packet_event) is PacketSettled and journey.settled_at is None:
+                    journey.carried_back_at = carried_at
+                    journey.settled_at = now
+                    journey.settled_as = packet_event.reason
 
 
-def _recognised(one: Journey, _end: Micros) -> int | None:
-    return None if one.taken_at is None else int(one.has_effect)
+def _sample_recognised(journey: Journey, _end: Micros) -> int | None:
+    return None if journey.taken_at is None else int(journey.has_effect)
 
 
-def _crossing_time(one: Journey, _end: Micros) -> int | None:
-    return None if one.settled_at is None else one.settled_at - one.sent_at
+def _sample_crossing_time(journey: Journey, _end: Micros) -> int | None:
+    return None if journey.settled_at is None else journey.settled_at - journey.sent_at
 
 
-def _transit_time(one: Journey, end: Micros) -> int | None:
-    return (one.arrived_at or end) - one.sent_at if one.sent.kind == "title" else None
+def _sample_transit_time(journey: Journey, end: Micros) -> int | None:
+    return (journey.arrived_at or end) - journey.sent_at if journey.sent.kind == "title" else None
 
 
-def _legal_gap(one: Journey, _end: Micros) -> int | None:
-    return None if one.taken_at is None or one.sent.kind != "licence" else int(one.is_legal_gap)
+def _sample_legal_gap(journey: Journey, _end: Micros) -> int | None:
+    return None if journey.taken_at is None or journey.sent.kind != "licence" else int(journey.is_legal_gap)
 
 
-def _followed(one: Journey, end: Micros) -> int | None:
-    return _recognised(one, end) if one.sent.kind == "decision" else None
+def _followed(journey: Journey, end: Micros) -> int | None:
+    return _sample_recognised(journey, end) if journey.sent.kind == "decision" else None
 
 
 RULES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
-    "recognised": _recognised,
-    "crossing_time": _crossing_time,
+    "recognised": _sample_recognised,
+    "crossing_time": _sample_crossing_time,
     "followed": _followed,
-    "transit_time": _transit_time,
-    "legal_gap": _legal_gap,
+    "transit_time": _sample_transit_time,
+    "legal_gap": _sample_legal_gap,
 }
-"""What one packet adds to each metric; None for no sample."""
+"""The sample that one packet adds to each metric; None if it adds none."""
 
 
-def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: SampleFilter) -> ValueAndCount:
-    """A statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
-    samples = [
-        Sample(one.sent_at, one.settled_at or cut.end, value, office=one.sent.to_office)
-        for one in journeys
-        if (value := RULES[metric](one, cut.end)) is not None
-    ]
-    return of_samples(stat, chosen(samples, cut))
+def figure_of(metric: str, journeys: Iterable[Journey], stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Compute a statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
+    samples = []
+    for journey in journeys:
+        value = RULES[metric](journey, sample_filter.end)
+        if value is not None:
+            until = journey.settled_at or sample_filter.end
+            samples.append(Sample(journey.sent_at, until, value, office=journey.sent.to_office))
+    return of_samples(stat, chosen(samples, sample_filter))
 
 
-def _crossed(window: NewsWindow, _end: Micros) -> list[Sample]:
-    judged = (Sample(at, at, 0, office=office) for at, office in window.judged)
-    return [*judged, *(Sample(one.at, one.at, 1, office=one.office) for one in window.crossed)]
+def _list_crossed_samples(window: NewsWindow, _end: Micros) -> list[Sample]:
+    judged = [Sample(moment, moment, 0, office=office) for moment, office in window.judged]
+    crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in window.crossed]
+    return judged + crossed
 
 
-def _news_time(window: NewsWindow, end: Micros) -> list[Sample]:
-    return [Sample(change.at, at, at - change.at) for change, at in window.spread.last_copies(end)]
+def _list_news_time_samples(window: NewsWindow, end: Micros) -> list[Sample]:
+    return [Sample(change.at, copied_at, copied_at - change.at) for change, copied_at in window.spread.last_copies(end)]
 
 
 WINDOW_RULES: Final[Mapping[str, Callable[[NewsWindow, Micros], list[Sample]]]] = {
-    "crossed": _crossed,
-    "news_time": _news_time,
+    "crossed": _list_crossed_samples,
+    "news_time": _list_news_time_samples,
 }
-"""The samples of each metric on the time in which ledgers have not heard of each other."""
+"""The samples of the metrics on the period in which a change has not yet reached the other ledgers."""
 
 
-def _window_figure(metric: str, window: NewsWindow, stat: str, cut: SampleFilter) -> ValueAndCount:
-    return of_samples(stat, chosen(WINDOW_RULES[metric](window, cut.end), cut))
+def _compute_window_metric(metric: str, window: NewsWindow, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    return of_samples(stat, chosen(WINDOW_RULES[metric](window, sample_filter.end), sample_filter))
 
 
-class _Records:
+class _EventCollector:
     """The fold that keeps what a `NewsWindow` reads."""
 
     watches: Final[tuple[type[Event], ...]] = WATCHED
@@ -201,32 +214,41 @@ class _Records:
 
 
 def gauge_of(metric: str, scenario: Scenario) -> MetricFold:
-    """The metric with its own fold, for the checker of a limit."""
+    """Build the metric with its own fold, for the checker of a limit."""
     if metric in WINDOW_RULES:
-        kept = _Records()
-        return MetricFold(lambda stat, cut: _window_figure(metric, NewsWindow(scenario, kept.records), stat, cut), kept)
+        collector = _EventCollector()
+
+        def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+            return _compute_window_metric(metric, NewsWindow(scenario, collector.records), stat, sample_filter)
+
+        return MetricFold(rule, collector)
     journeys = Journeys()
-    return MetricFold(lambda stat, cut: figure_of(metric, journeys, stat, cut), journeys)
+    return MetricFold(lambda stat, sample_filter: figure_of(metric, journeys, stat, sample_filter), journeys)
 
 
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
-    """The metrics of all links together. `detail` has each metric's own statistic for each direction."""
+    """Measure all links together. `detail` has each metric's main statistic for each direction."""
     journeys = Journeys(records)
-    cut = SampleFilter(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
-    found = []
+    sample_filter = SampleFilter(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
+
+    packet_measurements = []
     for name in RULES:
         metric = LINK_METRICS[name]
-        detail = {
-            f"{one.sender.name} to {one.receiver.name}": value
-            for one in directions(scenario, journeys)
-            if (value := figure_of(name, one.journeys, metric.stat, cut)[0]) is not None
-        }
-        found.append(measured(metric, partial(figure_of, name, journeys, cut=cut), detail))
+        detail = {}
+        for direction in directions(scenario, journeys):
+            value, _ = figure_of(name, direction.journeys, metric.stat, sample_filter)
+            if value is not None:
+                detail[f"{direction.sender.name} to {direction.receiver.name}"] = value
+        packet_measurements.append(
+            measured(metric, partial(figure_of, name, journeys, sample_filter=sample_filter), detail)
+        )
+
     window = NewsWindow(scenario, records)
-    of_window = (
-        measured(LINK_METRICS[name], partial(_window_figure, name, window, cut=cut), {}) for name in WINDOW_RULES
+    window_measurements = (
+        measured(LINK_METRICS[name], partial(_compute_window_metric, name, window, sample_filter=sample_filter), {})
+        for name in WINDOW_RULES
     )
-    return (*found, *measure_registry(scenario, records), *of_window)
+    return (*packet_measurements, *measure_registry(scenario, records), *window_measurements)
 
 
 class Direction(Struct, frozen=True):
@@ -240,37 +262,41 @@ class Direction(Struct, frozen=True):
     @property
     def layers(self) -> tuple[Passed, ...]:
         """How many packets passed each layer. One that never arrived stopped at the technical layer."""
-        return pass_rates([Handed(_stopped_at(one)) for one in self.journeys])
+        return pass_rates([Handed(_find_stopping_layer(journey)) for journey in self.journeys])
 
     @property
     def mean_parts_us(self) -> tuple[Fraction, ...]:
-        """The mean of each of `PARTS` over the settled packets; empty if there is none."""
-        settled = [parts for one in self.journeys if (parts := one.parts_us)]
-        return tuple(Fraction(sum(part), len(settled)) for part in zip(*settled, strict=True))
+        """The mean duration of each stage in `PARTS` over the settled packets; empty if there is none."""
+        durations = (journey.parts_us for journey in self.journeys)
+        settled = [stages_us for stages_us in durations if stages_us]
+        return tuple(Fraction(sum(stage_us), len(settled)) for stage_us in zip(*settled, strict=True))
 
     @property
     def fewest_to_lie(self) -> int:
-        """The fewest members of the sender whose common lie the receiver would enter, by the first members."""
+        """The fewest of the sender's initial members that can collude to make the receiver record a forgery."""
         return self.link.needed(self.sender.consensus.model, len(self.link.signers_of(self.sender)))
 
     @property
     def fewest_to_stop(self) -> int:
         """The fewest offices of one ledger whose silence stops the link: it needs blocks and signatures of both."""
         counts = []
-        for one in (self.sender, self.receiver):
-            model, members, signers = one.consensus.model, len(one.consensus.members), len(self.link.signers_of(one))
-            counts.append(members + 1 - one.quorum if MODELS[model].tolerated(members) else 1)
-            counts.append(signers + 1 - self.link.needed(model, signers))
+        for ledger in (self.sender, self.receiver):
+            model = ledger.consensus.model
+            member_count = len(ledger.consensus.members)
+            signer_count = len(self.link.signers_of(ledger))
+            to_stop_blocks = member_count + 1 - ledger.quorum if MODELS[model].tolerated(member_count) else 1
+            to_stop_signatures = signer_count + 1 - self.link.needed(model, signer_count)
+            counts += [to_stop_blocks, to_stop_signatures]
         return min(counts)
 
 
 def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:
-    """Both directions of every link, in file order."""
+    """List both directions of every link, in the order of the scenario file."""
     ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
     sent: dict[tuple[str, str], list[Journey]] = {}
-    for one in journeys:
-        if one.sent_at >= scenario.warm_up_us:
-            sent.setdefault((one.sent.link, one.sender), []).append(one)
+    for journey in journeys:
+        if journey.sent_at >= scenario.warm_up_us:
+            sent.setdefault((journey.sent.link, journey.sender), []).append(journey)
     return tuple(
         Direction(link, ledgers[name], ledgers[link.peer_of(name)], sent.get((link.id, name), ()))
         for link in scenario.links
@@ -278,7 +304,7 @@ def directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Di
     )
 
 
-def _stopped_at(one: Journey) -> Layer | None:
-    if one.taken_at is None:
+def _find_stopping_layer(journey: Journey) -> Layer | None:
+    if journey.taken_at is None:
         return Layer.TECHNICAL
-    return layer_of(one.reason, Family.RIGHTS) if one.reason else None
+    return layer_of(journey.reason, Family.RIGHTS) if journey.reason else None
