@@ -26,41 +26,47 @@ def replay_lives(
     paths = sorted(place.glob(f"*{SUFFIX}")) if place.is_dir() else [place]
     if not paths:
         raise NothingToRun(f"no recording of an office in {place}; give 'ipchain node' the option --record FOLDER")
-    code = Exit.HELD
+    exit_code = Exit.HELD
     for path in paths:
-        played = replay(path, model)
-        if played.difference is None:
-            print(
-                escape_controls(f"{path.name}: {played.inputs:,} inputs, {played.effects:,} effects, all as recorded")
-            )
-            if played.left or not played.inputs:
-                code = code or Exit.NOT_TESTED
-                print(escape_controls(f"  NOT TESTED  {_untested(played.left)}"))
+        result = replay(path, model)
+        if result.difference is None:
+            summary = f"{path.name}: {result.inputs:,} inputs, {result.effects:,} effects, all as recorded"
+            print(escape_controls(summary))
+            if result.left or not result.inputs:
+                exit_code = exit_code or Exit.NOT_TESTED
+                print(escape_controls(f"  NOT TESTED  {_explain_untested(result.left)}"))
         else:
-            code = Exit.NOT_HELD
-            for line in _told(played.difference, path.name):
+            exit_code = Exit.NOT_HELD
+            for line in _describe_difference(result.difference, path.name):
                 print(escape_controls(line))
-            if not played.opening.code_sha256 and not model:
+            if not result.opening.code_sha256 and not model:
                 raise UsageError(
                     f"{path} was made by an earlier version, whose protocol code acts otherwise at this input; "
                     "replay it with that version (the first release is commit e59e4f6)"
                 )
-            if played.opening.code_sha256 != code_sha256():
+            if result.opening.code_sha256 != code_sha256():
                 print("  The code of ipchain has changed since this recording was made.")
-    return code
+    return exit_code
 
 
-def _untested(left: int) -> str:
-    if left:
-        return f"the last {left:,} bytes are no whole input: the office ended while it wrote them, or they are damaged"
+def _explain_untested(trailing_bytes: int) -> str:
+    if trailing_bytes:
+        return (
+            f"the last {trailing_bytes:,} bytes are no whole input: "
+            "the office ended while it wrote them, or they are damaged"
+        )
     return "this recording has no inputs"
 
 
-def _told(found: Difference, name: str) -> tuple[str, ...]:
-    now = found.effects[found.place - 1] if found.place <= len(found.effects) else "nothing"
-    where = f"input {found.number:,}, {found.at:,} us"
+def _describe_difference(difference: Difference, file_name: str) -> tuple[str, ...]:
+    """Describe the first effect in which the replay differs from the recording."""
+    position = difference.place  # counted from 1
+    effects = difference.effects
+    new_effect = effects[position - 1] if position <= len(effects) else "nothing"
+    location = f"input {difference.number:,}, {difference.at:,} us"
+    counts = f"{difference.recorded} recorded and {len(effects)} now"
     return (
-        f"{name}: differs at {where}: effect {found.place} of {found.recorded} recorded and {len(found.effects)} now",
-        f"  input: {found.input}",
-        f"  now:   {now}",
+        f"{file_name}: differs at {location}: effect {position} of {counts}",
+        f"  input: {difference.input}",
+        f"  now:   {new_effect}",
     )

@@ -1,4 +1,4 @@
-"""`ipchain report`: write the page of a run again, in another language or for another reader."""
+"""`ipchain report`: regenerate the HTML report of a run, in another language or for another audience."""
 
 import sys
 import webbrowser
@@ -41,13 +41,13 @@ def report(
 
 
 def show(path: Path) -> None:
-    """Open a report in the default browser. Raises UsageError where there is none."""
+    """Open a report in the default browser. Raises UsageError if there is no browser."""
     if not webbrowser.open(path.resolve().as_uri()):
         raise UsageError(f"no browser could be started; open {path} yourself")
 
 
 def try_to_show(path: Path) -> None:
-    """Like `show`, but a computer without a browser does not change the exit code, which is the verdict."""
+    """Open a report, and only warn if there is no browser: the exit code must remain the run's verdict."""
     try:
         show(path)
     except UsageError as error:
@@ -55,6 +55,6 @@ def try_to_show(path: Path) -> None:
 
 
 def _folder(run: Path, runs: Path) -> Path:
-    """The folder as it was named, else the one of that name among all runs."""
-    named = runs / run
-    return named if not run.exists() and named.is_dir() else run
+    """Return `run` if that path exists, else the folder of that name under `runs`, if there is one."""
+    candidate = runs / run
+    return candidate if not run.exists() and candidate.is_dir() else run

@@ -1,7 +1,7 @@
-"""`ipchain run ARCHIVE`: repeat the runs of an archive, and say whether they give its results.
+"""`ipchain run ARCHIVE`: repeat the runs of an archive, and report whether they reproduce its results.
 
-Unlike one's own run folder, an archive is not trusted. The size limits of scenarios apply, it starts no live run, and
-none of its text is offered as a command.
+Unlike the user's own run folder, an archive is not trusted. The size limits of scenarios apply, it starts no live run,
+and none of its text is offered as a command.
 """
 
 import shlex
@@ -39,8 +39,8 @@ from ipchain.sentences.catalogue import language_of
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION, code_sha256, is_earlier_release
 
-_MOST_NAMED: Final = 5
-_TOO_LARGE: Final = frozenset({"E107", "E604"})
+_MAX_LISTED_FILES: Final = 5
+_SIZE_LIMIT_CODES: Final = frozenset({"E107", "E604"})
 
 
 class _PageData(msgspec.Struct):
@@ -52,42 +52,45 @@ class _ComparisonPageData(_PageData):
 
 
 class ArchivedRun(StoredRun):
-    """A stored run whose files may say anything, whatever their checksums."""
+    """A stored run whose files are untrusted, even if their checksums match."""
 
     def __init__(self, folder: Path, name: str = "", *, allow_large: bool = False) -> None:
-        """Raises UsageError for a damaged folder."""
+        """Open the unpacked run. Raises UsageError if the folder is damaged."""
         super().__init__(folder)
         self._name = name
         self._allow_large = allow_large
 
     @property
     def is_live(self) -> bool:
-        """True if it has no trace hash."""
+        """True for a live run, which has no trace hash to reproduce."""
         return self._summary.made_from.transport != "simulated"
 
     @property
     def other_build(self) -> str:
-        """The build of ipchain that made it; empty if that is this one."""
+        """The build of ipchain that made the run; empty if it is the current build."""
         return "" if self._provenance.code_sha256 == code_sha256() else build_of(self._provenance)
 
     def batch(self, settings: RunSettings) -> Batch:
-        """The work that repeats it. Raises UsageError and ScenarioError."""
-        for file, kind in ((FILE, _PageData), (ledgers.FILE, _PageData), (SHOWN, _ComparisonPageData)):
+        """Build the batch that repeats the run. Raises UsageError and ScenarioError."""
+        for file, page_type in ((FILE, _PageData), (ledgers.FILE, _PageData), (SHOWN, _ComparisonPageData)):
             if file in self._provenance.files_sha256:
-                language_of(self._files.json(file, kind).language)
+                language_of(self._files.json(file, page_type).language)
         return super().batch(settings)
 
     def _scenario(self) -> Scenario:
         if not self._allow_large:
             self._check_size()
-        scenario, summary = super()._scenario(), self._summary
+        scenario = super()._scenario()
+        summary = self._summary
         if isinstance(summary, Summary):
-            fits = scenario.compare is None and summary.made_from.seed >= 0 and summary.live is None
+            matches_scenario = scenario.compare is None and summary.made_from.seed >= 0 and summary.live is None
         else:
             cells, seeds = summary.made_from.cells, summary.made_from.seeds
-            known = {cell.name for cell in scenario.compare.cells} if scenario.compare else set()
-            fits = bool(cells) and set(cells) <= known and min(seeds, default=-1) >= 0 and len(set(seeds)) == len(seeds)
-        if not fits:
+            known_cells = {cell.name for cell in scenario.compare.cells} if scenario.compare else set()
+            has_valid_cells = bool(cells) and set(cells) <= known_cells
+            has_valid_seeds = min(seeds, default=-1) >= 0 and len(set(seeds)) == len(seeds)
+            matches_scenario = has_valid_cells and has_valid_seeds
+        if not matches_scenario:
             raise DamagedRun(f"{self._folder} is damaged: its summary does not fit its scenario")
         if scenario.stored_registers:
             self._check_records(scenario)
@@ -100,12 +103,13 @@ class ArchivedRun(StoredRun):
         """
         text = replace(text_of(scenario, allow_large=True), stored_registers=b"")
         try:
-            cells = cells_of(cell_of(text, scenario.cell) if scenario.cell else load_text(text), allow_large=True)
+            loaded = cell_of(text, scenario.cell) if scenario.cell else load_text(text)
+            cells = cells_of(loaded, allow_large=True)
         except ScenarioError:
             cells = ()
-        parsed = {register.source: register.taken for cell in cells for register in cell.parsed_registers}
+        records = {register.source: register.taken for cell in cells for register in cell.parsed_registers}
         for register in decode_registers(scenario.stored_registers):
-            if parsed.get(register.source) == register.taken:
+            if records.get(register.source) == register.taken:
                 continue
             office = register.source.office
             if not self.other_build and register.parsed_by == VERSION:
@@ -114,12 +118,13 @@ class ArchivedRun(StoredRun):
             print(escape_controls(f"warning: {warning}; {self._name} keeps its stored records"), file=sys.stderr)
 
     def _check_size(self) -> None:
-        """Check both texts that may be played."""
-        summary, inputs = self._summary, self._files.inputs()
+        """Enforce the size limits on the original and the resolved scenario, since either may be run."""
+        summary = self._summary
+        inputs = self._files.inputs()
         registers = self._files.stored_registers()
-        runs = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
-        if runs > MOST_RUNS:
-            raise UsageError(f"{self._folder} has {runs:,} runs; more than {MOST_RUNS:,} need --allow-large")
+        run_count = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
+        if run_count > MOST_RUNS:
+            raise UsageError(f"{self._folder} has {run_count:,} runs; more than {MOST_RUNS:,} need --allow-large")
         for file, overrides in (
             ("scenario.yaml", summary.made_from.overrides),
             ("scenario.resolved.yaml", old_readings(self._files)),
@@ -128,29 +133,34 @@ class ArchivedRun(StoredRun):
             try:
                 load_text(ScenarioText("archived", file, source, inputs, overrides, stored_registers=registers))
             except ScenarioError as error:
-                for problem in (one for one in error.problems if one.code in _TOO_LARGE):
-                    raise UsageError(f"{self._folder / file}: {problem.message}; add --allow-large") from None
+                for problem in error.problems:
+                    if problem.code in _SIZE_LIMIT_CODES:
+                        raise UsageError(f"{self._folder / file}: {problem.message}; add --allow-large") from None
 
     def outcome(self, folder: Path) -> tuple[Exit, list[str]]:
-        """Judge whether the repetition confirms this run, contradicts it or neither, and name what differs."""
-        new = ArchivedRun(folder)
+        """Return whether the repetition in `folder` confirms this run, contradicts it or neither, and what differs."""
+        repetition = ArchivedRun(folder)
         differences = [difference.text() for difference in self._find_differences(folder)]
-        # Other code may write the same run in other words.
+        # Another build may format the same results differently, so only this build's files are compared.
         if not self.other_build:
-            was, now = self._provenance.files_sha256, new._provenance.files_sha256
-            data = (name for name in sorted(was.keys() & now.keys()) if name.endswith((".csv", ".jsonl")))
-            files = [] if self._findings() == new._findings() else ["summary.json"]
-            files += [name for name in data if was[name] != now[name]]
-            if files:
-                differences.append(f"results differ from the new ones: {', '.join(files[:_MOST_NAMED])}")
+            old_hashes = self._provenance.files_sha256
+            new_hashes = repetition._provenance.files_sha256
+            common_files = sorted(old_hashes.keys() & new_hashes.keys())
+            data_files = (name for name in common_files if name.endswith((".csv", ".jsonl")))
+            changed_files = [] if self._extract_results() == repetition._extract_results() else ["summary.json"]
+            changed_files += [name for name in data_files if old_hashes[name] != new_hashes[name]]
+            if changed_files:
+                differences.append(f"results differ from the new ones: {', '.join(changed_files[:_MAX_LISTED_FILES])}")
         if not self._is_consistent:
             differences.append("its summary belongs to another scenario or trace than its other files")
 
-        is_complete = {self._summary.ended, new._summary.ended} <= {"completed", "halted"}
+        endings = {self._summary.ended, repetition._summary.ended}
+        is_complete = endings <= {"completed", "halted"}
         if not differences and (self.has_trace_of(folder) or (is_complete and self._is_of_earlier_release)):
             return Exit.HELD, differences
-        is_open = self.other_build or {self._summary.ended, new._summary.ended} != {"completed"}
-        return Exit.NOT_TESTED if is_open else Exit.NOT_HELD, differences
+        if self.other_build or endings != {"completed"}:
+            return Exit.NOT_TESTED, differences
+        return Exit.NOT_HELD, differences
 
     def has_trace_of(self, folder: Path) -> bool:
         """Return whether the run in this folder has the same trace hash."""
@@ -169,44 +179,48 @@ class ArchivedRun(StoredRun):
         resolved_sha256 = provenance.files_sha256.get("scenario.resolved.yaml")
         return trace_sha256 == provenance.trace_sha256 and resolved_sha256 == summary.made_from.resolved_sha256
 
-    def _findings(self) -> msgspec.Struct:
-        """The summary without its neighbours in the folder of runs, and without the form its scenario was read in."""
+    def _extract_results(self) -> msgspec.Struct:
+        """Return the summary without its references to other runs, and without details of how the scenario was read."""
         summary = self._summary
         origin = msgspec.structs.replace(summary.made_from, overrides=(), scenario_sha256="", resolved_sha256="")
-        neighbour = {"differs": None} if isinstance(summary, Summary) else {"beside": ""}
-        return msgspec.structs.replace(summary, made_from=origin, **neighbour)
+        cleared_references = {"differs": None} if isinstance(summary, Summary) else {"beside": ""}
+        return msgspec.structs.replace(summary, made_from=origin, **cleared_references)
 
 
 class Reproduction:
-    """The repetition of one archive: its work, and what has come of it."""
+    """The repetition of one archive: the batches to run, and their outcomes so far."""
 
     def __init__(self, name: str, runs: dict[str, ArchivedRun], settings: RunSettings) -> None:
         self._name = name
         self._live = [run for run, stored in runs.items() if stored.is_live]
-        self._other_builds = sorted({one.other_build for one in runs.values() if one.other_build and not one.is_live})
+        self._other_builds = sorted(
+            {stored.other_build for stored in runs.values() if stored.other_build and not stored.is_live}
+        )
         self._outcomes: list[Exit] = []
         self._differences: list[str] = []
         self._changed_traces = 0
         """How many runs were reproduced by their outcomes alone."""
         self._shows_advice = False
-        self.batches = [self._batch(run, stored, settings) for run, stored in runs.items() if not stored.is_live]
+        self.batches = [self._build_batch(run, stored, settings) for run, stored in runs.items() if not stored.is_live]
         if not self.batches:
             raise NothingToRun(f"{name} has no simulated run; unpack it to read what it has")
 
-    def _batch(self, run: str, stored: ArchivedRun, settings: RunSettings) -> Batch:
-        batch, command = stored.batch(settings), shlex.join(("ipchain", "run", self._name))
-        # This build works its own advice out again. That of another may rest on other runs, and can only be shown.
-        comparisons = [one if stored.other_build else replace(one, advice={}) for one in batch.comparisons]
-        self._shows_advice |= any(one.advice for one in comparisons)
-        return Batch(
-            tuple((replace(one, scenario=self._name), scenario) for one, scenario in batch.runs),
-            tuple(
-                replace(one, named=self._name, command=command + " --allow-code" * one.scenario.has_code)
-                for one in comparisons
-            ),
-            batch.settings,
-            partial(self._compare, run, stored),
+    def _build_batch(self, run: str, stored: ArchivedRun, settings: RunSettings) -> Batch:
+        batch = stored.batch(settings)
+        command = shlex.join(("ipchain", "run", self._name))
+
+        # This build recomputes its own advice. Another build's advice may rest on other runs, and can only be shown.
+        comparisons = list(batch.comparisons)
+        if not stored.other_build:
+            comparisons = [replace(comparison, advice={}) for comparison in comparisons]
+        self._shows_advice |= any(comparison.advice for comparison in comparisons)
+
+        renamed_runs = tuple((replace(planned, scenario=self._name), scenario) for planned, scenario in batch.runs)
+        renamed_comparisons = tuple(
+            replace(comparison, named=self._name, command=command + " --allow-code" * comparison.scenario.has_code)
+            for comparison in comparisons
         )
+        return Batch(renamed_runs, renamed_comparisons, batch.settings, partial(self._compare, run, stored))
 
     def _compare(self, run: str, stored: ArchivedRun, folder: Path) -> list[str]:
         lines = list(stored.compare(folder))
@@ -221,7 +235,7 @@ class Reproduction:
 
     @property
     def code(self) -> Exit:
-        """Whether the runs repeated so far were reproduced."""
+        """The exit code, which says whether the runs repeated so far were reproduced."""
         return strongest([Exit.HELD, *self._outcomes])
 
     @property
@@ -233,7 +247,7 @@ class Reproduction:
         return "trace hash" if set(self._outcomes) <= {Exit.HELD} else "trace hash and outcomes"
 
     def conclusion(self) -> Iterator[str]:
-        """The last lines."""
+        """Yield the closing lines of the output: the differences, the caveats and the verdict."""
         yield from self._differences
         if self._live:
             yield f"Not repeated, because live runs have no trace hash: {', '.join(self._live)}."
@@ -241,14 +255,16 @@ class Reproduction:
             yield f"Another version made this archive: {build}. This is ipchain {VERSION}, code {code_sha256()[:12]}."
         if self._shows_advice:
             yield "The advice may be the archive's own word; 'ipchain advise' with its needs file works it out anew."
-        same, count = self._outcomes.count(Exit.HELD), len(self.batches)
+
+        reproduced = self._outcomes.count(Exit.HELD)
+        total = len(self.batches)
         if self._changed_traces:
             yield (
-                f"The trace has changed since that release in {self._changed_traces} of {count}, so times and metrics "
+                f"The trace has changed since that release in {self._changed_traces} of {total}, so times and metrics "
                 "are not confirmed; to confirm them, run the archive with that release."
             )
-        what = self._criterion
-        yield f"{'Reproduced' if same == count else 'NOT reproduced'} {self._name}: same {what} in {same} of {count}."
+        verdict = "Reproduced" if reproduced == total else "NOT reproduced"
+        yield f"{verdict} {self._name}: same {self._criterion} in {reproduced} of {total}."
 
 
 @contextmanager

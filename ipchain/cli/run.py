@@ -58,15 +58,15 @@ def print_plan(
     *,
     as_json: bool,
 ) -> Exit:
-    """Print every run that would be played, and the story of each scenario once."""
+    """Print the plan for `--dry-run`: every run, the timeline of each scenario once, and the estimated cost."""
     if as_json:
-        rows = [*(_row(run, scenario) for run, scenario in planned), *map(_comparison_row, comparisons)]
+        rows = [*(_build_run_row(run, scenario) for run, scenario in planned), *map(_build_comparison_row, comparisons)]
         print_json(msgspec.json.format(msgspec.json.encode(rows), indent=2))
         return Exit.HELD
-    told: set[str] = set()
+    described_scenarios: set[str] = set()
     for run, scenario in planned:
-        if run.scenario not in told:
-            told.add(run.scenario)
+        if run.scenario not in described_scenarios:
+            described_scenarios.add(run.scenario)
             print(escape_controls(f"{scenario.title} ({run.scenario})"))
             print(f"  {promise_of_models(scenario)}")
             print(f"  {len(scenario.expect)} expectations, {format_run_time(scenario.duration_us)} simulated")
@@ -74,16 +74,16 @@ def print_plan(
                 print(escape_controls(f"  {line}"))
         print(f"  seed {run.seed}")
     for comparison in comparisons:
-        _tell_comparison(comparison)
-    count = len(planned) + sum(len(one.cells) * len(one.seeds) for one in comparisons)
-    runs_word = format_count(count, "run")
-    cost = in_turn([*(estimate(scenario) for _, scenario in planned), *map(_comparison_cost, comparisons)])
+        _print_comparison_plan(comparison)
+    run_count = len(planned) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
+    run_count_text = format_count(run_count, "run")
+    cost = in_turn([*(estimate(scenario) for _, scenario in planned), *map(_estimate_comparison, comparisons)])
     print(f"Simulated on one processor, this needs roughly {cost}.")
-    print(escape_controls(f"{runs_word} would be kept below {runs}. Nothing was run."))
+    print(escape_controls(f"{run_count_text} would be kept below {runs}. Nothing was run."))
     return Exit.HELD
 
 
-def _tell_comparison(comparison: PlannedComparison) -> None:
+def _print_comparison_plan(comparison: PlannedComparison) -> None:
     scenario = comparison.scenario
     print(escape_controls(f"{scenario.title} ({comparison.named})"))
     for line in describe_comparison(comparison.comparing):
@@ -93,13 +93,15 @@ def _tell_comparison(comparison: PlannedComparison) -> None:
         print(escape_controls(f"  {line}"))
 
 
-def _comparison_cost(comparison: PlannedComparison) -> Estimate:
-    chosen = {cell.choice for cell in comparison.cells}
-    cells = [estimate(cell) for cell in cells_of(comparison.scenario, allow_large=True) if cell.cell in chosen]
-    return in_turn(cells * len(comparison.seeds))
+def _estimate_comparison(comparison: PlannedComparison) -> Estimate:
+    selected_cells = {cell.choice for cell in comparison.cells}
+    estimates = [
+        estimate(cell) for cell in cells_of(comparison.scenario, allow_large=True) if cell.cell in selected_cells
+    ]
+    return in_turn(estimates * len(comparison.seeds))
 
 
-def _comparison_row(comparison: PlannedComparison) -> dict[str, object]:
+def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
     return {
         "scenario": comparison.named,
         "name": comparison.scenario.name,
@@ -107,12 +109,12 @@ def _comparison_row(comparison: PlannedComparison) -> dict[str, object]:
         "seeds": list(comparison.seeds),
         "overrides": list(comparison.selection.overrides),
         "baseline": comparison.comparing.baseline.name,
-        "metrics": [figure.name for figure in comparison.comparing.figures],
-        "estimate": _comparison_cost(comparison)._asdict(),
+        "metrics": [metric.name for metric in comparison.comparing.figures],
+        "estimate": _estimate_comparison(comparison)._asdict(),
     }
 
 
-def _row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
+def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
     return {
         "scenario": run.scenario,
         "name": scenario.name,
@@ -133,17 +135,17 @@ FASTEST: Final = Fraction(1000)
 
 
 def transport_and_speed(transport: Transport, speed: str) -> tuple[Transport, Speed]:
-    """The transport, and how fast a live run is played. Raises UsageError."""
+    """Return the transport and the speed of a live run relative to real time. Raises UsageError."""
     if transport == "simulated":
         if speed:
             raise UsageError(f"--speed {speed} is for live runs; a simulated one is as fast as this computer")
         return transport, Fraction(1)
     if transport in BY_PROCESSES and speed == "max":
         raise UsageError(f"--speed max is for one process; with --transport {transport} write a number, as 10 or 0.5")
-    return transport, _speed(speed) if speed else Fraction(1)
+    return transport, _parse_speed(speed) if speed else Fraction(1)
 
 
-def _speed(text: str) -> Speed:
+def _parse_speed(text: str) -> Speed:
     if text == "max":
         return "max"
     try:
@@ -191,7 +193,7 @@ def _run(
     flags: RunFlags,
     files: FileFlags,
     output: Output,
-    unpacked: ExitStack,
+    exit_stack: ExitStack,
     reports: CiReports,
 ) -> Exit:
     transport, speed = transport_and_speed(flags.transport, flags.speed)
@@ -200,43 +202,49 @@ def _run(
     check_jobs(flags.jobs, flags.scheduler)
     budget_us = time_budget_us(flags.time_budget) if flags.time_budget else None
     language = language_of(files.lang) if files.lang else None
+
     command = ("ipchain", *sys.argv[1:])
     settings = RunSettings(
         files.runs, flags.signatures, files.trace, flags.strict, command, language, transport, speed, flags.why
     )
-    archives = {name: _archive(name, choice, settings, unpacked) for name in scenarios if is_archive(Path(name))}
-    others = [name for name in scenarios if name not in archives]
+
+    archives = {name: _open_archive(name, choice, settings, exit_stack) for name in scenarios if is_archive(Path(name))}
+    other_names = [name for name in scenarios if name not in archives]
     with _only_json_on_stdout(output):
-        batches = list(_batches(others, choice, settings)) if others or not archives else []
+        batches = list(_plan_batches(other_names, choice, settings)) if other_names or not archives else []
     batches += [batch for archive in archives.values() for batch in archive.batches]
-    planned = tuple(one for batch in batches for one in batch.runs)
-    comparisons = [one for batch in batches for one in batch.comparisons]
+    planned = tuple(planned_run for batch in batches for planned_run in batch.runs)
+    comparisons = [comparison for batch in batches for comparison in batch.comparisons]
     if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
         raise UsageError("a cluster plays simulated comparisons; live runs need a computer to themselves")
     if flags.why and comparisons and not planned:
         raise UsageError("--why searches the causes of a single run, and this is a comparison; take --why away")
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
+
     ready(files.runs)
     reports.check_writable()
     printer = Printer(output, alone=len(planned) == 1 and not comparisons)
     printer.open(planned, batches[0].settings)
-    finished, compared = reports.runs, reports.comparisons
+    finished = reports.runs
+    compared = reports.comparisons
     try:
         with terminated_like_interrupted(), _only_json_on_stdout(output):
-            for done in _results(batches, flags, Deadline.after(budget_us), printer):
-                if isinstance(done, Done):
-                    finished.append(done)
+            for result in _run_batches(batches, flags, Deadline.after(budget_us), printer):
+                if isinstance(result, Done):
+                    finished.append(result)
                 else:
-                    compared.append(done)
+                    compared.append(result)
     finally:
-        _point_latest(finished, compared, files.runs)
+        _update_latest_link(finished, compared, files.runs)
+
     reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
-    code = _code(finished, compared, len(planned), len(comparisons), flags, [one.code for one in archives.values()])
+    archive_codes = [archive.code for archive in archives.values()]
+    code = _code(finished, compared, len(planned), len(comparisons), flags, archive_codes)
     if planned:
         printer.conclude(finished, len(planned), code)
     printer.terminal.draw(line for done in compared for line in done.last)
-    printer.print_lines(line for one in archives.values() for line in one.conclusion())
+    printer.print_lines(line for archive in archives.values() for line in archive.conclusion())
     if output.json:
         summaries = [done.shown.summary for done in finished]
         if summaries:
@@ -244,17 +252,19 @@ def _run(
         for comparison in compared:
             print_json(comparison.json)
     if files.open_page and code is not Exit.INTERRUPTED:
-        _open_page([*((done.shown.folder, done.code) for done in finished), *((c.folder, c.code) for c in compared)])
+        results = [(run_result.shown.folder, run_result.code) for run_result in finished]
+        results += [(comparison.folder, comparison.code) for comparison in compared]
+        _open_page(results)
     return code
 
 
 def _only_json_on_stdout(output: Output) -> AbstractContextManager[object]:
-    """With `--json`, what a plugin prints goes to standard error."""
+    """Redirect stdout to stderr under `--json`, so that what a plugin prints cannot corrupt the JSON."""
     return redirect_stdout(sys.stderr if output.json else sys.stdout)
 
 
 def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
-    """Open the page of the first run that does not hold, else of the last."""
+    """Open the report of the first run that did not pass, else that of the last run."""
     from ipchain.cli.report import try_to_show  # noqa: PLC0415 - loads the code of comparisons
 
     if not results:
@@ -263,33 +273,31 @@ def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
     try_to_show(folder / PAGE)
 
 
-def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:
-    """One batch for all scenario files, and one for each stored run."""
-    stored = {Path(name).resolve(): name for name in named if is_stored_run(Path(name))}
-    others = [name for name in named if not is_stored_run(Path(name))]
-    if others or not stored:
-        yield Batch(
-            *plan(
-                others,
-                _selection(choice),
-                strict=settings.strict,
-                is_live=settings.transport != "simulated",
-                on_corrections=partial(print_problems, form="text"),
-            ),
-            settings,
+def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:
+    """Yield one batch for all scenario files, and one for each stored run."""
+    stored_runs = {Path(name).resolve(): name for name in names if is_stored_run(Path(name))}
+    scenario_names = [name for name in names if not is_stored_run(Path(name))]
+    if scenario_names or not stored_runs:
+        planned_runs, comparisons = plan(
+            scenario_names,
+            _build_selection(choice),
+            strict=settings.strict,
+            is_live=settings.transport != "simulated",
+            on_corrections=partial(print_problems, form="text"),
         )
-    for name in stored.values():
+        yield Batch(planned_runs, comparisons, settings)
+    for name in stored_runs.values():
         from ipchain.cli.repeat import StoredRun  # noqa: PLC0415 - loads the code of comparisons
 
         _refuse_changes(name, choice)
         yield StoredRun(Path(name)).batch(settings)
 
 
-def _archive(name: str, choice: Choice, settings: RunSettings, unpacked: ExitStack) -> "Reproduction":
+def _open_archive(name: str, choice: Choice, settings: RunSettings, exit_stack: ExitStack) -> "Reproduction":
     from ipchain.cli.reproduce import reproduction  # noqa: PLC0415 - loads the code of comparisons
 
     _refuse_changes(name, choice)
-    return unpacked.enter_context(reproduction(name, settings, allow_large=choice.allow_large))
+    return exit_stack.enter_context(reproduction(name, settings, allow_large=choice.allow_large))
 
 
 def _refuse_changes(name: str, choice: Choice) -> None:
@@ -297,19 +305,19 @@ def _refuse_changes(name: str, choice: Choice) -> None:
         raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
 
 
-def _results(
+def _run_batches(
     batches: Sequence[Batch], flags: RunFlags, deadline: Deadline, printer: Printer
 ) -> Iterator[Done | ComparisonDone]:
-    """Play and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
+    """Run and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
     is_stopped = False
     for batch in batches:
         if is_stopped:
             return
-        for done in _played(batch.runs, batch.settings, flags, deadline, printer):
-            yield done
-            printer.print_run(done)
-            printer.print_repetition(batch, done.shown.folder)
-            is_stopped |= flags.stops_after(done)
+        for result in _played(batch.runs, batch.settings, flags, deadline, printer):
+            yield result
+            printer.print_run(result)
+            printer.print_repetition(batch, result.shown.folder)
+            is_stopped |= flags.stops_after(result)
         for planned in batch.comparisons:
             from ipchain.cli.comparisons import Work, run_comparison  # noqa: PLC0415 - single runs do not need it
 
@@ -323,20 +331,24 @@ def _results(
             is_stopped = flags.stops_after(compared)
 
 
-def _selection(choice: Choice) -> Selection:
+def _build_selection(choice: Choice) -> Selection:
     if choice.seeds and choice.seed is not None:
         raise UsageError("--seed and --seeds exclude each other; write --seeds 1-30 for several")
     check_seed(choice.seed)
-    seeds = seeds_of(choice.seeds) if choice.seeds else (() if choice.seed is None else (choice.seed,))
+    seeds: tuple[int, ...] = ()
+    if choice.seeds:
+        seeds = seeds_of(choice.seeds)
+    elif choice.seed is not None:
+        seeds = (choice.seed,)
     return Selection(seeds, choice.overrides, choice.only, choice.tags, choice.allow_large, choice.where)
 
 
 def _played(
     planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: Printer
 ) -> Iterator[Done]:
-    # Live runs at the same time would make one another late.
-    usual = 1 if settings.transport != "simulated" else os.cpu_count() or 1
-    jobs = min(len(planned), flags.jobs or usual)
+    # Concurrent live runs would delay one another.
+    default_jobs = 1 if settings.transport != "simulated" else os.cpu_count() or 1
+    jobs = min(len(planned), flags.jobs or default_jobs)
     if jobs <= 1:
         return one_by_one(planned, settings, deadline, flags.stops_after, printer.progress_display)
     from ipchain.cli.jobs import in_processes  # noqa: PLC0415 - a single run needs no multiprocessing
@@ -347,13 +359,13 @@ def _played(
 def _code(
     finished: Sequence[Done],
     compared: Sequence[ComparisonDone],
-    planned: int,
-    comparisons: int,
+    run_count: int,
+    comparison_count: int,
     flags: RunFlags,
-    of_archives: Sequence[Exit],
+    archive_codes: Sequence[Exit],
 ) -> Exit:
-    codes = [*(done.code for done in finished), *(done.code for done in compared), *of_archives]
-    if len(finished) < planned or len(compared) < comparisons:
+    codes = [*(done.code for done in finished), *(done.code for done in compared), *archive_codes]
+    if len(finished) < run_count or len(compared) < comparison_count:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
     code = strongest(codes)
@@ -361,13 +373,14 @@ def _code(
 
 
 def _find_problems(
-    reports: CiReports, planned: int, comparisons: int, archives: Iterable["Reproduction"]
+    reports: CiReports, run_count: int, comparison_count: int, archives: Iterable["Reproduction"]
 ) -> Iterator[str]:
     """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
-    if len(reports.runs) < planned:
-        yield f"Not started: {planned - len(reports.runs)} of {format_count(planned, 'run')}."
-    if len(reports.comparisons) < comparisons:
-        yield f"Not started: {comparisons - len(reports.comparisons)} of {format_count(comparisons, 'comparison')}."
+    if len(reports.runs) < run_count:
+        yield f"Not started: {run_count - len(reports.runs)} of {format_count(run_count, 'run')}."
+    if len(reports.comparisons) < comparison_count:
+        not_started = comparison_count - len(reports.comparisons)
+        yield f"Not started: {not_started} of {format_count(comparison_count, 'comparison')}."
     if Exit.INTERRUPTED in [done.code for done in reports.runs] + [done.code for done in reports.comparisons]:
         yield "The command was interrupted."
     for archive in archives:
@@ -375,7 +388,7 @@ def _find_problems(
             yield " ".join(archive.conclusion())
 
 
-def _point_latest(finished: Sequence[Done], compared: Sequence[ComparisonDone], runs: Path) -> None:
+def _update_latest_link(finished: Sequence[Done], compared: Sequence[ComparisonDone], runs: Path) -> None:
     if compared:
         point_latest(runs, compared[-1].folder.name)
     elif finished:

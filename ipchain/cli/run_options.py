@@ -120,9 +120,9 @@ class RunFlags:
         bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
     ] = False
 
-    def stops_after(self, done: Done | ComparisonDone) -> bool:
-        """Whether no more runs may start after this result."""
-        return done.code is Exit.INTERRUPTED or (self.fail_fast and done.code is not Exit.HELD)
+    def stops_after(self, result: Done | ComparisonDone) -> bool:
+        """Return whether this result stops all further runs: an interruption, or a failure under `--fail-fast`."""
+        return result.code is Exit.INTERRUPTED or (self.fail_fast and result.code is not Exit.HELD)
 
 
 @Parameter(name="*")

@@ -21,10 +21,10 @@ from ipchain.scenario.data.offices import is_office_code, unknown_office
 from ipchain.scenario.reading.parsed import ProblemReport
 
 TIMEOUT_S: Final = 30
-"""For an office's reply."""
+"""How long to wait for an office's reply."""
 
 _GRACE_S: Final = 1
-"""For an office that was started a moment ago to mark itself as present."""
+"""How long an office that has just been started may take to mark itself as present."""
 
 _USAGE_REASONS: Final = frozenset({"date", "request"})
 
@@ -36,7 +36,7 @@ Data = Annotated[Path | None, flag("--data", help="Its data; 'data' in its folde
 
 
 def office_code(text: str) -> OfficeId:
-    """A known office code. Raises UsageError with the same advice as for a scenario file."""
+    """Parse an office code. Raises UsageError for an unknown one, with the same advice as for a scenario file."""
     if not is_office_code(text):
         report = ProblemReport()
         unknown_office(text, Position(Source.of("command line", text), 1, 1), report)
@@ -44,19 +44,19 @@ def office_code(text: str) -> OfficeId:
     return OfficeId(text)
 
 
-def mistyped(value: InvalidValue | Problem) -> UsageError:
-    """A scenario file's problem with a value, as an error of the command line."""
-    return UsageError("; ".join(filter(None, (value.message, value.note, *value.advice))))
+def mistyped(problem: InvalidValue | Problem) -> UsageError:
+    """Convert a problem that the scenario reader found in a value into a command-line error."""
+    return UsageError("; ".join(filter(None, (problem.message, problem.note, *problem.advice))))
 
 
 def data_of(office: str, folder: Path | None, data: Path | None) -> Path:
-    """The office's data folder, which has its control socket."""
+    """Return the office's data folder, which holds its control socket."""
     return data or (folder or Path("network") / "offices" / office) / "data"
 
 
 @asynccontextmanager
 async def connect_when_ready(data: Path, listener: Listener | None = None) -> AsyncIterator[ControlClient]:
-    """`connect`, but wait for an office that is starting. Raises OfficeGone, ComputerError."""
+    """Connect to the office, and wait if it is still starting. Raises OfficeGone or ComputerError."""
     check_access(data)
     deadline = time.monotonic() + TIMEOUT_S
     async with AsyncExitStack() as stack:
@@ -73,11 +73,11 @@ async def connect_when_ready(data: Path, listener: Listener | None = None) -> As
 
 
 async def until_set_or_gone(client: ControlClient, event: asyncio.Event, timeout_s: float) -> None:
-    """Wait until the event is set, the office stops, or the time is over."""
-    ends = [asyncio.ensure_future(one.wait()) for one in (event, client.gone)]
-    await asyncio.wait(ends, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
-    for end in ends:
-        end.cancel()
+    """Wait until the event is set, the office stops, or the timeout expires."""
+    waiters = [asyncio.ensure_future(trigger.wait()) for trigger in (event, client.gone)]
+    await asyncio.wait(waiters, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
+    for waiter in waiters:
+        waiter.cancel()
 
 
 def answered(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
@@ -85,17 +85,17 @@ def answered(office: str, exchange: Coroutine[Any, Any, Result]) -> Result:
     try:
         return asyncio.run(exchange)
     except OfficeGone as error:
-        office_code(office)
+        office_code(office)  # a mistyped code gets its own error
         raise ComputerError(f"{error}; start {office}, or name its folder with --folder") from error
     except RequestRefused as error:
-        kind = UsageError if error.reason in _USAGE_REASONS else ComputerError
-        raise kind(f"{office} refused: {error}") from error
+        error_type = UsageError if error.reason in _USAGE_REASONS else ComputerError
+        raise error_type(f"{office} refused: {error}") from error
 
 
-async def check_office(client: ControlClient, office: str, place: Path) -> NodeStatus:
-    """The office's status. Raises UsageError if another office runs here, TimeoutError if it does not answer."""
+async def check_office(client: ControlClient, office: str, data_folder: Path) -> NodeStatus:
+    """Return the office's status. Raises UsageError if another office runs here, TimeoutError without a reply."""
     async with asyncio.timeout(TIMEOUT_S):
         status = await client.standing()
     if status.office != OfficeId(office):
-        raise UsageError(f"the office in {place} is {status.office}, not {office}")
+        raise UsageError(f"the office in {data_folder} is {status.office}, not {office}")
     return status

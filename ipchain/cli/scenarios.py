@@ -28,28 +28,38 @@ _HOW_TO_COPY: Final = re.compile(rb"\A# To change this scenario: .*\n")
 
 
 def example(name: str) -> tuple[str, bytes]:
-    """The file name and the bytes of a shipped scenario or case, with or without its group. Raises UsageError."""
-    every = (*shipped_scenarios(with_large=True), *shipped_cases(), *shipped_needs())
-    found = {where: file for where, file in every if name in (where, where.rpartition("/")[2])}
-    if not found:
-        names = [where.rpartition("/")[2] for where, _ in shipped_scenarios(with_large=True)]
-        near = get_close_matches(name, names, n=1)
-        hint = f"did you mean '{near[0]}'?" if near else f"there are: {', '.join(names)}"
+    """Return the file name and content of a shipped scenario, case or needs file.
+
+    The name may be given with or without its group. Raises UsageError if it is unknown.
+    """
+    examples = (*shipped_scenarios(with_large=True), *shipped_cases(), *shipped_needs())
+    matches = {full_name: file for full_name, file in examples if name in (full_name, full_name.rpartition("/")[2])}
+    if not matches:
+        names = [full_name.rpartition("/")[2] for full_name, _ in shipped_scenarios(with_large=True)]
+        close_matches = get_close_matches(name, names, n=1)
+        hint = f"did you mean '{close_matches[0]}'?" if close_matches else f"there are: {', '.join(names)}"
         raise UsageError(f"there is no shipped scenario '{name}'; {hint}")
-    file = next(iter(found.values()))
+    file = next(iter(matches.values()))
     return file.name, file.read_bytes()
 
 
 def with_schema(target: Path, scenario: bytes, *, is_needs: bool = False) -> dict[Path, bytes]:
-    """The scenario or needs file, whose first line names the schema, and the schema beside it."""
-    name, made = (_NEEDS_SCHEMA_FILE, reading.needs_schema()) if is_needs else (SCHEMA_FILE, scenario_schema())
-    names_schema = f"# yaml-language-server: $schema=./{name}\n".encode()
-    schema = json.dumps(made, ensure_ascii=False, indent=1) + "\n"
-    return {target: names_schema + _HOW_TO_COPY.sub(b"", scenario), target.with_name(name): schema.encode()}
+    """Return the files to write: the scenario or needs file, whose first line names its schema, and that schema."""
+    if is_needs:
+        schema_name, schema = _NEEDS_SCHEMA_FILE, reading.needs_schema()
+    else:
+        schema_name, schema = SCHEMA_FILE, scenario_schema()
+
+    schema_comment = f"# yaml-language-server: $schema=./{schema_name}\n".encode()
+    schema_text = json.dumps(schema, ensure_ascii=False, indent=1) + "\n"
+    return {
+        target: schema_comment + _HOW_TO_COPY.sub(b"", scenario),
+        target.with_name(schema_name): schema_text.encode(),
+    }
 
 
 def _is_our_schema(path: Path) -> bool:
-    """True for a schema that an earlier copy left: all scenarios of a folder share it, and each copy renews it."""
+    """Return whether an earlier copy wrote this schema. A folder's scenarios share it, so it may be overwritten."""
     try:
         return (
             path.name in _SCHEMA_IDS
@@ -61,7 +71,7 @@ def _is_our_schema(path: Path) -> bool:
 
 
 def check_absent(target: Path) -> None:
-    """Raises UsageError if the file exists."""
+    """Raise UsageError if the file exists."""
     if os.path.lexists(target):
         raise UsageError(f"{target} is already there; choose another folder, or --force to replace it")
 
@@ -99,11 +109,15 @@ def copy(
     force: Force = False,
 ) -> Exit:
     """Copy a shipped scenario into a folder or to a file, with the schema for editors beside it."""
-    file, content = example(name)
-    target = where if where.suffix in {".yaml", ".yml"} and not where.is_dir() else where / file
-    beside = {target.parent / named: raw for named, raw in load(name).beside} if b"\nholdings:" in content else {}
-    is_needs = file.endswith(NEEDS_SUFFIX)
-    write_files(with_schema(target, content, is_needs=is_needs) | beside, force=force)
+    file_name, content = example(name)
+    is_file = where.suffix in {".yaml", ".yml"} and not where.is_dir()
+    target = where if is_file else where / file_name
+
+    input_files: dict[Path, bytes] = {}
+    if b"\nholdings:" in content:
+        input_files = {target.parent / input_name: input_bytes for input_name, input_bytes in load(name).beside}
+    is_needs = file_name.endswith(NEEDS_SUFFIX)
+    write_files(with_schema(target, content, is_needs=is_needs) | input_files, force=force)
     verb = "advise" if is_needs else "run"
     print(escape_controls(f"{target} is yours to change. Run it: ipchain {verb} {shlex.quote(str(target))}"))
     return Exit.HELD

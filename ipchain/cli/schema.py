@@ -20,30 +20,30 @@ DIALECT: Final = "https://json-schema.org/draft/2020-12/schema"
 
 
 def summary_schema() -> dict[str, Any]:
-    """The schema of summary.json, made from the types that write it."""
+    """Build the schema of a run's summary.json from the types that write it."""
     return {"$schema": DIALECT, "$id": FORMAT, "title": "What one run showed", **msgspec.json.schema(Summary)}
 
 
 def comparison_schema() -> dict[str, Any]:
-    """The schema of the summary.json of a comparison, made from the types that write it."""
-    made = msgspec.json.schema(ComparisonSummary)
-    return {"$schema": DIALECT, "$id": comparison_summary.FORMAT, "title": "What a comparison showed", **made}
+    """Build the schema of a comparison's summary.json from the types that write it."""
+    generated = msgspec.json.schema(ComparisonSummary)
+    return {"$schema": DIALECT, "$id": comparison_summary.FORMAT, "title": "What a comparison showed", **generated}
 
 
 def advice_schema() -> dict[str, Any]:
-    """The schema of data/advice.json, made from the types that write it."""
+    """Build the schema of data/advice.json from the types that write it."""
     return {"$schema": DIALECT, "$id": advice.FORMAT, "title": "Advice", **msgspec.json.schema(advice.Advice)}
 
 
 def event_schema() -> dict[str, Any]:
-    """The schema of one line of data/events.jsonl: `at`, `event`, and the fields of that event."""
-    made = msgspec.json.schema(reduce(or_, KINDS))
+    """Build the schema of one line of data/events.jsonl: `at`, `event`, and the fields of that event."""
+    generated = msgspec.json.schema(reduce(or_, KINDS))
     for kind in KINDS:
-        definition = made["$defs"][kind.__name__]
-        at = {"type": "integer", "minimum": 0, "description": "microseconds since the start of the run"}
-        definition["properties"] = {"at": at, **definition["properties"]}
+        definition = generated["$defs"][kind.__name__]
+        time_property = {"type": "integer", "minimum": 0, "description": "microseconds since the start of the run"}
+        definition["properties"] = {"at": time_property, **definition["properties"]}
         definition["required"] = ["at", *definition["required"]]
-    return {"$schema": DIALECT, "$id": "ipchain.events/1", "title": "One event of a run", **made}
+    return {"$schema": DIALECT, "$id": "ipchain.events/1", "title": "One event of a run", **generated}
 
 
 def schema(what: Literal["scenario", "summary", "comparison", "events", "needs", "advice"] = "scenario", /) -> Exit:
@@ -51,13 +51,14 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
 
     `comparison` is the summary.json of a comparison, `needs` a needs file, and `advice` the answer to one.
     """
-    made = {
+    builders = {
         "scenario": scenario_schema,
         "summary": summary_schema,
         "comparison": comparison_schema,
         "events": event_schema,
         "needs": needs_schema,
         "advice": advice_schema,
-    }[what]()
-    print_json(msgspec.json.format(msgspec.json.encode(made), indent=2))
+    }
+    json_schema = builders[what]()
+    print_json(msgspec.json.format(msgspec.json.encode(json_schema), indent=2))
     return Exit.HELD

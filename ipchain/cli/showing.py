@@ -1,6 +1,6 @@
-"""`ipchain node show`: what a running office's copy of the registers says of a right.
+"""`ipchain node show`: print a right as it stands in a running office's copy of the registers.
 
-Not here: what became of single entries, which the log and the trace tell.
+Not here: the outcome of individual entries, which is in the log and the trace.
 """
 
 import asyncio
@@ -51,7 +51,7 @@ def show(
 
     Exit code 1: no right of this name is on its ledger.
     """
-    place = data_of(office, folder, data)
+    data_folder = data_of(office, folder, data)
     day = on or datetime.now(UTC).date()
     try:
         right.encode()
@@ -59,55 +59,59 @@ def show(
         raise UsageError(f"'{truncate(right)}' cannot be read; write a text") from None
 
     async def ask() -> Exit:
-        async with connect_when_ready(place) as client:
-            await check_office(client, office, place)
+        async with connect_when_ready(data_folder) as client:
+            await check_office(client, office, data_folder)
             async with asyncio.timeout(TIMEOUT_S):
-                read = await client.read(RightId(right), day)
-        if on is not None and on < read.on:
-            raise UsageError(f"--on {on} is over: the registers stand at {read.on}, and cannot show earlier dates")
+                response = await client.read(RightId(right), day)
+        if on is not None and on < response.on:
+            raise UsageError(f"--on {on} is over: the registers stand at {response.on}, and cannot show earlier dates")
         if json:
-            shown = {"on": read.on, "height": read.height, "right": read.view, "entries": read.entries}
-            print_json(msgspec.json.encode(shown))
-        elif read.view is None:
-            print(escape_controls(f"{office} knows no right '{right}'; its ledger has {_blocks(read)}"))
+            document = {
+                "on": response.on,
+                "height": response.height,
+                "right": response.view,
+                "entries": response.entries,
+            }
+            print_json(msgspec.json.encode(document))
+        elif response.view is None:
+            print(escape_controls(f"{office} knows no right '{right}'; its ledger has {_format_block_count(response)}"))
         else:
-            print("\n".join(escape_controls(line) for line in _lines(read.view, read)))
-            print(
-                escape_controls(f"  by the copy of {office}, which has {_blocks(read)}; simulated law, no legal effect")
-            )
-        return Exit.HELD if read.view is not None else Exit.NOT_HELD
+            print("\n".join(escape_controls(line) for line in _describe_right(response.view, response)))
+            source = f"by the copy of {office}, which has {_format_block_count(response)}"
+            print(escape_controls(f"  {source}; simulated law, no legal effect"))
+        return Exit.HELD if response.view is not None else Exit.NOT_HELD
 
     try:
         return answered(office, ask())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(place)}") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(data_folder)}") from None
 
 
-def _blocks(read: RightTold) -> str:
-    return format_count(Count(read.height), "block")
+def _format_block_count(response: RightTold) -> str:
+    return format_count(Count(response.height), "block")
 
 
-def _lines(view: RightView, read: RightTold) -> Iterator[str]:
-    """The right in words, the most asked for first."""
-    named = f" '{view.words}'" if view.words else ""
+def _describe_right(view: RightView, response: RightTold) -> Iterator[str]:
+    """Yield the lines that describe the right, with the most frequently needed facts first."""
+    words = f" '{view.words}'" if view.words else ""
     classes = f", classes {', '.join(map(str, view.nice_classes))}" if view.nice_classes else ""
-    yield f"{view.right}: {view.kind.value}{named}{classes}, on {read.on}"
-    for entry in read.entries:
-        yield f"  {entry.office}  {'; '.join(_days(entry, view, read.on))}"
+    yield f"{view.right}: {view.kind.value}{words}{classes}, on {response.on}"
+    for entry in response.entries:
+        yield f"  {entry.office}  {'; '.join(_describe_state_and_dates(entry, view, response.on))}"
     for office in view.awaiting:
         yield f"  {office}  has not answered yet"
     yield f"  owned by {', '.join(share(*owner) for owner in view.owners)}"
     for licence in view.licences:
-        yield f"  {_licence(licence)}"
-    yield from (f"  {line}" for line in _items(view))
+        yield f"  {_describe_licence(licence)}"
+    yield from (f"  {line}" for line in _describe_other_items(view))
     for deposit in view.deposits:
-        yield f"  {deposit.office}  {'; '.join(_deposit(deposit, read.on))}"
-    entries = format_count(len(view.history), "entry", "entries")
-    yield f"  {entries}, the newest by {view.newest_entry.office} in block {view.newest_entry.height}"
+        yield f"  {deposit.office}  {'; '.join(_describe_deposit(deposit, response.on))}"
+    entry_count = format_count(len(view.history), "entry", "entries")
+    yield f"  {entry_count}, the newest by {view.newest_entry.office} in block {view.newest_entry.height}"
 
 
-def _items(view: RightView) -> Iterator[str]:
-    """What the registers keep besides owners and licences, where there is any."""
+def _describe_other_items(view: RightView) -> Iterator[str]:
+    """Yield a line for each difference in owners or classes at an office, each interest and each challenge."""
     for office, owners in view.owners_in_law:
         if owners is not None and sorted(owners) != sorted(view.owners):
             yield f"{office}  owned in law by {', '.join(share(*owner) for owner in owners)}"
@@ -115,25 +119,28 @@ def _items(view: RightView) -> Iterator[str]:
         if classes and classes != view.nice_classes:
             yield f"{office}  keeps only classes {', '.join(map(str, classes))}"
     for interest, rank in view.interests:
-        yield f"{interest.office}  {interest.sort} for {interest.holder}{f', rank {rank}' if rank else ''}"
-    for one in view.challenges:
-        yield f"{one.office}  {one.ground} by {one.by} ({one.reference}), asked on {one.asked_on}: {one.result}"
+        rank_note = f", rank {rank}" if rank else ""
+        yield f"{interest.office}  {interest.sort} for {interest.holder}{rank_note}"
+    for challenge in view.challenges:
+        request = f"{challenge.ground} by {challenge.by} ({challenge.reference})"
+        yield f"{challenge.office}  {request}, asked on {challenge.asked_on}: {challenge.result}"
 
 
-def _deposit(one: Deposited, on: date) -> Iterator[str]:
-    """What was deposited, who was given it, and its days."""
-    yield f"{one.kind}{one.by and ' of '}{one.by} ({one.reference}), deposited on {one.day}"
-    yield f"given to {', '.join(one.holders)}"
-    if one.published_on is not None:
-        yield f"published on {one.published_on}"
-    elif one.release_on is not None and not one.is_erased(on):
-        yield f"can be published from {one.release_on}"
-    if one.erased_on is not None:
-        yield f"{'erased' if one.is_erased(on) else 'to be erased'} on {one.erased_on}"
+def _describe_deposit(deposit: Deposited, on: date) -> Iterator[str]:
+    """Yield what was deposited, who holds it, and the dates of its publication and erasure."""
+    depositor = f" of {deposit.by}" if deposit.by else ""
+    yield f"{deposit.kind}{depositor} ({deposit.reference}), deposited on {deposit.day}"
+    yield f"given to {', '.join(deposit.holders)}"
+    if deposit.published_on is not None:
+        yield f"published on {deposit.published_on}"
+    elif deposit.release_on is not None and not deposit.is_erased(on):
+        yield f"can be published from {deposit.release_on}"
+    if deposit.erased_on is not None:
+        yield f"{'erased' if deposit.is_erased(on) else 'to be erased'} on {deposit.erased_on}"
 
 
-def _days(entry: EntryTold, view: RightView, on: date) -> Iterator[str]:
-    """The state in one register, and the days that a holder has to know."""
+def _describe_state_and_dates(entry: EntryTold, view: RightView, on: date) -> Iterator[str]:
+    """Yield the right's state in one register, and the dates that its holder needs to know."""
     phase = PHASE[State(entry.state)]
     yield f"{entry.state} since {entry.since}"
     yield f"filed {'here ' if entry.office == view.origin else ''}on {entry.filed_on}"
@@ -146,15 +153,15 @@ def _days(entry: EntryTold, view: RightView, on: date) -> Iterator[str]:
 
 
 def share(party: str, numerator: int, denominator: int) -> str:
-    """An owner, with the share where that is not the whole."""
+    """Format an owner's name, followed by the share unless the owner holds the whole right."""
     return party if numerator == denominator else f"{party} ({numerator}/{denominator})"
 
 
-def _licence(licence: LicenceView) -> str:
+def _describe_licence(licence: LicenceView) -> str:
     kind = "exclusive licence" if licence.exclusive else "licence"
-    when = f"{licence.begins} until {licence.until}" if licence.until else f"since {licence.begins}"
-    force = "" if licence.in_force else ", not in force"
-    clash = f"; collides with the earlier {', '.join(map(str, licence.conflicts))}" if licence.conflicts else ""
-    where = ", ".join(licence.territory)
+    period = f"{licence.begins} until {licence.until}" if licence.until else f"since {licence.begins}"
+    force_note = "" if licence.in_force else ", not in force"
+    conflict_note = f"; collides with the earlier {', '.join(map(str, licence.conflicts))}" if licence.conflicts else ""
+    territory = ", ".join(licence.territory)
     parties = f"from {licence.licensor} to {licence.licensee}"
-    return f"{kind} {licence.number} {parties} in {where}, {when}{force}{clash}"
+    return f"{kind} {licence.number} {parties} in {territory}, {period}{force_note}{conflict_note}"

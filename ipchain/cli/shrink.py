@@ -1,6 +1,6 @@
-"""`ipchain shrink`: the smallest scenario that still breaks the same check, as a file to keep.
+"""`ipchain shrink`: reduce a failing scenario to the smallest one that fails the same check, and save it.
 
-Not here: how it gets smaller (`ipchain.search.shrinking`).
+Not here: the shrinking algorithm (`ipchain.search.shrinking`).
 """
 
 import shlex
@@ -34,7 +34,7 @@ from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean, format_short_list
 
 REGRESSIONS: Final = Path("regressions")
-_ELSEWHERE: Final = "another folder with --folder DIR"
+_OTHER_FOLDER_HINT: Final = "another folder with --folder DIR"
 
 
 def shrink_scenario(
@@ -57,77 +57,90 @@ def shrink_scenario(
     budget_us = time_budget_us(time_budget)
     check_jobs(jobs)
     check_seed(seed)
+
     scenarios = tuple(cells_of(load(file, seed=seed)))
-    known = {CRASH, PLUGIN_CRASH, *(one.id for one in scenarios[0].expect), *link_guarantees(scenarios[0])}
-    known.update(*map(built_in_guarantees, ledgers_of(scenarios[0])))
-    if check and check not in known:
-        hint = did_you_mean(check, known) or f"checks: {format_short_list(sorted(known))}"
+    known_checks = {
+        CRASH,
+        PLUGIN_CRASH,
+        *(expectation.id for expectation in scenarios[0].expect),
+        *link_guarantees(scenarios[0]),
+    }
+    known_checks.update(*map(built_in_guarantees, ledgers_of(scenarios[0])))
+    if check and check not in known_checks:
+        hint = did_you_mean(check, known_checks) or f"checks: {format_short_list(sorted(known_checks))}"
         raise UsageError(f"{file} has no check '{truncate(check)}'; {hint}")
-    ready(folder, _ELSEWHERE)
+
+    ready(folder, _OTHER_FOLDER_HINT)
     deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
     stream = sys.stderr if output.json else sys.stdout
     for scenario in scenarios:
-        small = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
-        if small is not None:
-            small, path = save(small, folder, signatures)
+        shrunk = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
+        if shrunk is not None:
+            shrunk, path = save(shrunk, folder, signatures)
             if not output.quiet:
-                print(describe(small, path, _diagram(path, small.check, signatures)), file=stream)
+                print(describe(shrunk, path, _build_diagram(path, shrunk.check, signatures)), file=stream)
             if output.json:
-                facts = {"check": small.check, "observed": small.observed, "before": small.before, "after": small.after}
-                print_json(msgspec.json.encode({"file": str(path), **facts, "complete": small.is_whole}))
+                document = {
+                    "file": str(path),
+                    "check": shrunk.check,
+                    "observed": shrunk.observed,
+                    "before": shrunk.before,
+                    "after": shrunk.after,
+                    "complete": shrunk.is_whole,
+                }
+                print_json(msgspec.json.encode(document))
             return Exit.HELD
+
     with suppress(OSError):
         folder.rmdir()  # only if it is empty
-    what = f"'{check}' does not break" if check else "no check breaks"
-    print(escape_controls(f"{file}: {what}, so there is nothing to shrink"), file=stream)
+    reason = f"'{check}' does not break" if check else "no check breaks"
+    print(escape_controls(f"{file}: {reason}, so there is nothing to shrink"), file=stream)
     if output.json:
         print_json(msgspec.json.encode({"file": None}))
     return Exit.NOT_TESTED
 
 
-def save(small: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, Path]:
-    """Save the scenario, or reuse a file with the same failure. Returns its observation and its path.
+def save(shrunk: Shrunk, folder: Path, signatures: Signatures) -> tuple[Shrunk, Path]:
+    """Save the scenario, or reuse a file with the same failure. Return it with the file's observation, and its path.
 
     An existing file that passes is the regression test of a fixed bug. It stays, and the new file gets a longer name.
     """
-    if any((folder / name).exists() and (folder / name).read_bytes() != raw for name, raw in small.inputs):
-        folder /= small.longer_name.removesuffix(SUFFIX)  # another scenario needs the files that are there
-    short, long = folder / small.name, folder / small.longer_name
-    for path in (short, long):
-        if path.exists() and (observed := _observed(path, small.check, signatures)):
-            return replace(small, observed=observed), path
+    if any((folder / name).exists() and (folder / name).read_bytes() != content for name, content in shrunk.inputs):
+        folder /= shrunk.longer_name.removesuffix(SUFFIX)  # another scenario needs the files that are there
+    short_path, long_path = folder / shrunk.name, folder / shrunk.longer_name
+    for path in (short_path, long_path):
+        if path.exists() and (observed := _observe_failure(path, shrunk.check, signatures)):
+            return replace(shrunk, observed=observed), path
     # Only a damaged copy of this file can have the longer name, so it may be overwritten.
-    path = long if short.exists() else short
-    for name, raw in small.inputs:
-        write_whole(folder / name, raw, _ELSEWHERE)
-    write_whole(path, small.text(str(path)), _ELSEWHERE)
+    path = long_path if short_path.exists() else short_path
+    for name, raw in shrunk.inputs:
+        write_whole(folder / name, raw, _OTHER_FOLDER_HINT)
+    write_whole(path, shrunk.text(str(path)), _OTHER_FOLDER_HINT)
     # The file's name is the network's name, and so changes the digests that an observation may quote.
-    return replace(small, observed=_observed(path, small.check, signatures) or small.observed), path
+    return replace(shrunk, observed=_observe_failure(path, shrunk.check, signatures) or shrunk.observed), path
 
 
-def _observed(path: Path, check: str, signatures: Signatures) -> str:
-    """How this file fails the check; empty if it does not."""
+def _observe_failure(path: Path, check: str, signatures: Signatures) -> str:
+    """Run the file and return how it fails the check; empty if it does not."""
     try:
-        found = failure(load(path), check, signatures)
+        result = failure(load(path), check, signatures)
     except ScenarioError:
         return ""
-    return found.observed if found is not None and found.check == check else ""
+    return result.observed if result is not None and result.check == check else ""
 
 
-def _diagram(path: Path, check: str, signatures: Signatures) -> Diagram | None:
+def _build_diagram(path: Path, check: str, signatures: Signatures) -> Diagram | None:
     if check in {CRASH, PLUGIN_CRASH}:
         return explanation_of_error(load(path), signatures, check)
     return explanation(run_through(load(path), signatures=signatures), check)
 
 
-def describe(small: Shrunk, path: Path, diagram: Diagram | None = None) -> str:
-    """The result, its diagram, and the command that reproduces it."""
-    late = "" if small.is_whole else ", then the time was over"
-    allowed = " --allow-code" * any(name.endswith(".py") for name, _ in small.inputs)
-    lines = (
-        f"{small.check}: {small.observed}",
-        f"  {small.changes}; {small.played:,} runs{late}",
-        *(("", *(f"  {line}" for line, _ in diagram.lines()), "") if diagram else ()),
-        f"  Reproduce: ipchain run {shlex.quote(str(path))}{allowed}",
-    )
+def describe(shrunk: Shrunk, path: Path, diagram: Diagram | None = None) -> str:
+    """Describe the result, with its diagram and the command that reproduces it."""
+    timeout_note = "" if shrunk.is_whole else ", then the time was over"
+    code_flag = " --allow-code" * any(name.endswith(".py") for name, _ in shrunk.inputs)
+    lines = [f"{shrunk.check}: {shrunk.observed}", f"  {shrunk.changes}; {shrunk.played:,} runs{timeout_note}"]
+    if diagram:
+        lines += ["", *(f"  {line}" for line, _ in diagram.lines()), ""]
+    lines.append(f"  Reproduce: ipchain run {shlex.quote(str(path))}{code_flag}")
     return "\n".join(map(escape_controls, lines))

@@ -17,7 +17,7 @@ from ipchain.problems import truncate
 from ipchain.report.document.terminal import Terminal
 from ipchain.report.validation import as_values, begun, conclusion, done, lines_while_it_runs
 
-_CODES = {
+_EXIT_CODES = {
     Finding.HOLDS: Exit.HELD,
     Finding.DOES_NOT_HOLD: Exit.NOT_HELD,
     Finding.NOT_TESTED: Exit.NOT_TESTED,
@@ -33,26 +33,28 @@ def validate(
     output: Output = PLAIN,
 ) -> Exit:
     """Repeat published measurements with our protocols and compare. Takes minutes; about one with --quick."""
-    chosen = _chosen(only)
+    measurements = _select_measurements(only)
     terminal = Terminal(sys.stdout, colour=False)
     reruns: list[Rerun] = []
-    for measurement in chosen:
+    for measurement in measurements:
         if not (output.json or output.quiet):
             terminal.draw(begun(measurement))
-        began_ns = monotonic_ns()
+        started_ns = monotonic_ns()
         on_progress = lines_while_it_runs(sys.stderr if output.json else sys.stdout, measurement)
-        made = rerun(measurement, "quick" if quick else "whole", (lambda _news: None) if output.quiet else on_progress)
-        reruns.append(made)
-        if not output.json and (made.finding is not Finding.HOLDS or not output.quiet):
-            terminal.draw(done(made, (monotonic_ns() - began_ns) // 1000))
+        result = rerun(
+            measurement, "quick" if quick else "whole", (lambda _progress: None) if output.quiet else on_progress
+        )
+        reruns.append(result)
+        if not output.json and (result.finding is not Finding.HOLDS or not output.quiet):
+            terminal.draw(done(result, (monotonic_ns() - started_ns) // 1000))
     if output.json:
         print_json(msgspec.json.encode(as_values(reruns)))
     elif not output.quiet:
         terminal.draw([conclusion(reruns)])
-    return strongest(_CODES[made.finding] for made in reruns)
+    return strongest(_EXIT_CODES[result.finding] for result in reruns)
 
 
-def _chosen(only: str) -> tuple[Measurement, ...]:
+def _select_measurements(only: str) -> tuple[Measurement, ...]:
     names = tuple(name.strip().upper() for name in only.split(",")) if only else tuple(MEASUREMENTS)
     for name in names:
         if name not in MEASUREMENTS:

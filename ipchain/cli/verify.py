@@ -36,9 +36,9 @@ def verify(
 ) -> Exit:
     """Check a certificate against a consortium's keys, and say what it proves."""
     language = language_of(lang)
-    found = verify_certificate(bytes_of(file), None if keys is None else bytes_of(keys))
+    verification = verify_certificate(bytes_of(file), None if keys is None else bytes_of(keys))
     if json:
-        print_json(as_json(found.as_json(language)))
+        print_json(as_json(verification.as_json(language)))
     else:
-        print(found.text(language))
-    return EXITS[found.verdict]
+        print(verification.text(language))
+    return EXITS[verification.verdict]

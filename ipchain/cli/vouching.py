@@ -1,4 +1,7 @@
-"""`ipchain node vouch` and `ipchain consortium keys`: what a running office gives to holders and verifiers."""
+"""`ipchain node vouch` and `ipchain consortium keys`: get a voucher or the public keys from a running office.
+
+A voucher is an office's confirmation that a certificate's entry took effect. `ipchain verify` needs the keys.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -40,21 +43,21 @@ def vouch(
     data: Data = None,
 ) -> Exit:
     """Confirm that the entry of a certificate took effect. Exit code 3 while further members must do so."""
-    raw = bytes_of(file)
+    content = bytes_of(file)
     try:
-        shown = read_certificate(raw)
+        certificate = read_certificate(content)
     except NotRead:
-        raise UsageError(verify_certificate(raw, None).headline) from None
+        raise UsageError(verify_certificate(content, None).headline) from None
 
     async def exchange() -> Exit:
-        async with _office(office, data_of(office, folder, data)) as client:
-            known = await client.keys_file()
-            text = certificate_text(await with_voucher_of(client, shown, read_keys(known)))
+        async with _connect_to_office(office, data_of(office, folder, data)) as client:
+            keys_file = await client.keys_file()
+            text = certificate_text(await with_voucher_of(client, certificate, read_keys(keys_file)))
         write_files({file: text}, force=True)
-        found = verify_certificate(text, known)
+        verification = verify_certificate(text, keys_file)
         print(escape_controls(f"added the voucher of {office} to {file}"))
-        print(found.headline)
-        return EXITS[found.verdict]
+        print(verification.headline)
+        return EXITS[verification.verdict]
 
     return answered(office, exchange())
 
@@ -71,22 +74,23 @@ def keys(
     """Write the members and public keys that a running office knows, for 'ipchain verify'."""
 
     async def exchange() -> Exit:
-        async with _office(office, data_of(office, folder, data)) as client:
+        async with _connect_to_office(office, data_of(office, folder, data)) as client:
             text = await client.keys_file()
-        known = read_keys(text)
-        path = out or Path(known.network + SUFFIX)
+        consortium_keys = read_keys(text)
+        path = out or Path(consortium_keys.network + SUFFIX)
         write_files({path: text}, force=force)
-        print(escape_controls(f"made {path}, as of block {known.height}; its fingerprint is {fingerprint_of(known)}"))
+        fingerprint = fingerprint_of(consortium_keys)
+        print(escape_controls(f"made {path}, as of block {consortium_keys.height}; its fingerprint is {fingerprint}"))
         return Exit.HELD
 
     return answered(office, exchange())
 
 
 @asynccontextmanager
-async def _office(office: str, place: Path) -> AsyncIterator[ControlClient]:
+async def _connect_to_office(office: str, data_folder: Path) -> AsyncIterator[ControlClient]:
     try:
-        async with connect_when_ready(place) as client, asyncio.timeout(TIMEOUT_S):
-            await check_office(client, office, place)
+        async with connect_when_ready(data_folder) as client, asyncio.timeout(TIMEOUT_S):
+            await check_office(client, office, data_folder)
             yield client
     except TimeoutError as error:
         raise ComputerError(f"{office} did not answer within {TIMEOUT_S} s") from error
