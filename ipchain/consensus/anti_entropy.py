@@ -19,7 +19,7 @@ STATUS: Final = "status"
 """Name of the timer for the periodic status message."""
 
 PAGE: Final = 32
-"""Decisions in one answer."""
+"""The maximum number of decisions in one response."""
 
 
 def next_status(interval_us: Micros, stream: RandomStream) -> SetTimer:
@@ -27,7 +27,7 @@ def next_status(interval_us: Micros, stream: RandomStream) -> SetTimer:
     return SetTimer(STATUS, interval_us - interval_us // 4 + stream.below(interval_us // 2 + 1))
 
 
-def page(history: History, first: Height, most: int = PAGE) -> Iterator[tuple[Height, Batch, Proof | None]]:
+def page(history: History, first: Height, max_decisions: int = PAGE) -> Iterator[tuple[Height, Batch, Proof | None]]:
     """Yield one page of decisions from height `first`; nothing if the ledger is shorter."""
-    for height in range(max(1, first), min(history.height, first + most - 1) + 1):
+    for height in range(max(1, first), min(history.height, first + max_decisions - 1) + 1):
         yield height, *history.decision(height)

@@ -37,9 +37,9 @@ BATCH: Final = "batch"
 """Name of the timer for the block interval."""
 
 
-def pause_us(now: Micros, last: Micros | None, interval_us: Micros) -> Micros:
-    """Return the rest of the interval since the `last` block with entries; 0 if it is over."""
-    return 0 if last is None or last + interval_us <= now else last + interval_us - now
+def pause_us(now: Micros, last_block_at: Micros | None, interval_us: Micros) -> Micros:
+    """Return the rest of the interval since the last block with entries; 0 if it is over."""
+    return 0 if last_block_at is None or last_block_at + interval_us <= now else last_block_at + interval_us - now
 
 
 class BlockPacer:
@@ -50,9 +50,9 @@ class BlockPacer:
     def __init__(self) -> None:
         self._timer_runs = False
 
-    def is_over(self, now: Micros, last: Micros | None, interval_us: Micros, out: list[Effect]) -> bool:
+    def is_over(self, now: Micros, last_block_at: Micros | None, interval_us: Micros, out: list[Effect]) -> bool:
         """True if the next block with entries may be made now; otherwise set the timer."""
-        wait_us = pause_us(now, last, interval_us)
+        wait_us = pause_us(now, last_block_at, interval_us)
         if wait_us and not self._timer_runs:
             self._timer_runs = True
             out.append(SetTimer(BATCH, wait_us))

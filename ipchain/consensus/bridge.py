@@ -1,7 +1,9 @@
-"""A protocol in another process, over the JSON lines of docs/other-languages.md.
+"""Runs a consensus protocol in a child process, through the JSON lines of docs/other-languages.md.
 
-One child holds all replicas of a run, and sees batches as bytes. The mempool, the block interval and the ledger stay
-here. Not here: the process and its deadline (`ipchain.plugins.child`).
+One child process holds all replicas of a run, and sees batches as bytes. The mempool, the block interval and the ledger
+stay in this process.
+
+Not here: the management of the process and its deadline (`ipchain.plugins.child`).
 """
 
 import re
@@ -41,7 +43,7 @@ _Whole = Annotated[int, Meta(ge=0, le=2**62)]
 
 
 class Packet(Value, frozen=True):
-    """A message of the child. Diagrams show what it `says`."""
+    """A message between the child's replicas. `says` is its label in diagrams."""
 
     says: str
     data: bytes
@@ -49,14 +51,14 @@ class Packet(Value, frozen=True):
 
 
 class Stored(Value, frozen=True):
-    """A record of the child."""
+    """A durable record of one of the child's replicas."""
 
     data: bytes
     durable_state: DurableState | None = None
 
 
 class _State(DurableState, frozen=True, array_like=False, forbid_unknown_fields=True):
-    """In a line its fields have names."""
+    """`DurableState` as it appears in a JSON line: an object with named fields instead of an array."""
 
     def as_value(self) -> DurableState:
         return DurableState(*msgspec.structs.astuple(self))
@@ -117,9 +119,11 @@ class Bridge:
     def __init__(self, context: CoreContext, settings: PluginSettings) -> None:
         self.context, self.settings = context, settings
         self._child: Child | None = None
-        self._node, self._last = 0, _Answer(0)
+        self._node = 0
+        self._last = _Answer(0)
         self._proposed_at: Micros | None = None
-        self._now, self._inputs = -1, 0
+        self._now = -1
+        self._inputs = 0
         self._is_pacing = False
         self._height = context.history.height
         self._decided: dict[Height, Batch] = {}
@@ -127,11 +131,11 @@ class Bridge:
 
     @property
     def status(self) -> CoreStatus:
-        """What the child said last."""
+        """The status from the child's last response."""
         return CoreStatus(self._last.role, self._last.round, self._last.leader, self.context.history.height)
 
     def start(self, now: Micros) -> Iterator[Effect]:
-        """Begin a node, which is one life of this office. The first of a run starts the child."""
+        """Start a node in the child: one incarnation of this office. The first node of a run launches the child."""
         try:
             child = self._connect()
         except ChildFailed as failure:
@@ -144,7 +148,7 @@ class Bridge:
             me=self.context.me,
             members=list(self.context.roster.newest.offices),
             first=self.settings.first_leader,
-            records=[one.data for one in self.context.recovered if isinstance(one, Stored)],
+            records=[record.data for record in self.context.recovered if isinstance(record, Stored)],
             forget=[child.forgotten.pop() for _ in range(len(child.forgotten))],
         )
 
@@ -185,38 +189,41 @@ class Bridge:
         return self._child
 
     def _step(self, now: Micros, do: str, **fields: object) -> Iterator[Effect]:
-        before, seed = self._last, self.context.dice.one32()
-        self._now, self._inputs = now, self._inputs + 1 if now == self._now else 1
+        previous = self._last
+        seed = self.context.dice.one32()
+        self._inputs = self._inputs + 1 if now == self._now else 1
+        self._now = now
         if self._inputs > _MOST_INPUTS_AT_ONCE:
             raise self._failed(now, do, ChildFailed(f"lets no time pass between {_MOST_INPUTS_AT_ONCE:,} inputs"))
         try:
-            self._last = last = self._ask({"do": do, **fields, "node": self._node, "now": now, "seed": seed})
-            yield from self._effects(last)
+            self._last = response = self._ask({"do": do, **fields, "node": self._node, "now": now, "seed": seed})
+            yield from self._effects(response)
         except ChildFailed as failure:
             raise self._failed(now, do, failure) from None
-        if (before.accepts or last.accepts) and (before.accepts, before.round) != (last.accepts, last.round):
+        has_changed = previous.accepts != response.accepts or previous.round != response.round
+        if has_changed and (previous.accepts or response.accepts):
             self.context.pending.take_back()
             yield from self.request(now)
 
-    def _ask(self, question: dict[str, object]) -> _Answer:
+    def _ask(self, request: dict[str, object]) -> _Answer:
         assert self._child is not None
-        question["n"] = number = next(self._child.lines)
-        line = self._child.exchange(msgspec.json.encode(question) + b"\n", self.patience_s)
+        request["n"] = number = next(self._child.lines)
+        line = self._child.exchange(msgspec.json.encode(request) + b"\n", self.patience_s)
         try:
-            answer = _ANSWER.decode(line)
+            response = _ANSWER.decode(line)
         except (msgspec.DecodeError, ValueError, RecursionError) as error:
             raise ChildFailed(f"wrote {line[:60]!r}, which is no answer ({str(error)[:200]!r})") from None
-        if answer.n != number:
+        if response.n != number:
             raise ChildFailed(f"answered line {number} with {line[:60]!r}, which has another 'n'")
-        if answer.error:
-            raise ReplicaFailed(f"failed: {answer.error[:400]!r}")
-        return answer
+        if response.error:
+            raise ReplicaFailed(f"failed: {response.error[:400]!r}")
+        return response
 
-    def _effects(self, answer: _Answer) -> Iterator[Effect]:
+    def _effects(self, response: _Answer) -> Iterator[Effect]:
         me, members = self.context.me, self.context.roster.newest.offices
-        if answer.leader is not None and answer.leader not in members:
-            raise ChildFailed(f"names the leader {answer.leader[:60]!r}, which is no member")
-        for effect in answer.effects:
+        if response.leader is not None and response.leader not in members:
+            raise ChildFailed(f"names the leader {response.leader[:60]!r}, which is no member")
+        for effect in response.effects:
             match effect:
                 case _Send(to, data, says, state):
                     if to == me or to not in members:
@@ -234,7 +241,7 @@ class Bridge:
                     assert_never(effect)
 
     def _decide(self, height: Height, data: bytes) -> Iterator[Effect]:
-        """Commit the next height. A restarted library applies its log again, so an old one is compared."""
+        """Commit the next height. A restarted library replays its log, so an earlier height is only compared."""
         try:
             batch = _BATCH.decode(data)
         except (msgspec.DecodeError, ValueError, RecursionError):
@@ -251,17 +258,18 @@ class Bridge:
             raise ReplicaFailed(f"decides height {height} again, and differently")
 
     def _failed(self, now: Micros, do: str, failure: ChildFailed) -> PluginError:
-        """End the child, whose lines are out of step now, and say where it failed."""
+        """Stop the child, whose responses are now out of sync, and return an error that says where it failed."""
         log = ""
         if self._child is not None:
             self._child.end()
             log = self._child.log.decode(errors="replace").strip()
         when = f"at '{do}' of {self.context.me} at {now // SECOND}.{now % SECOND:06} s"
-        said = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
-        kind = PluginError if isinstance(failure, ReplicaFailed) and do != "hello" else BrokenProgram
-        # Failures of one place count as one finding, and shrinking keeps the place.
-        place = re.sub(r"\d+", "N", str(failure))
-        return kind(f"{said}; its log ends with {log!r}" if log else f"{said}; its log is empty", place)
+        message = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
+        error_type = PluginError if isinstance(failure, ReplicaFailed) and do != "hello" else BrokenProgram
+        # Failures that differ only in numbers count as one finding, and shrinking preserves this key.
+        failure_key = re.sub(r"\d+", "N", str(failure))
+        log_note = f"its log ends with {log!r}" if log else "its log is empty"
+        return error_type(f"{message}; {log_note}", failure_key)
 
 
 class ReadingBridge(Bridge):

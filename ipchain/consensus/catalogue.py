@@ -41,7 +41,7 @@ Settings = (
 
 
 def _described(plugin: Plugin) -> Model:
-    """A variant of a built-in protocol has its model, under the plugin's name."""
+    """Return the model of a plugin. A variant of a built-in protocol gets that protocol's model, renamed."""
     if not plugin.description.variant_of:
         return model_from(plugin)
     return replace(MODELS[plugin.description.variant_of], name=plugin.name)
@@ -64,8 +64,8 @@ def model_of(settings: Settings) -> Model:
 
 def core_factory(settings: Settings, plugin: Plugin | None = None) -> Callable[[CoreContext], Core]:
     """Return a function that builds an office's core for these settings: the plugin's, or their protocol's."""
-    seat_in = model_of(settings).seat if plugin is None else partial(PluginCore, plugin)
-    return lambda seat: seat_in(seat, settings)
+    build_core = model_of(settings).seat if plugin is None else partial(PluginCore, plugin)
+    return lambda context: build_core(context, settings)
 
 
 def next_epoch_of(settings: Settings) -> Callable[[Height], Height] | None:
@@ -75,12 +75,12 @@ def next_epoch_of(settings: Settings) -> Callable[[Height], Height] | None:
 
 
 def certified_by(proof: Proof | None) -> tuple[OfficeId, ...]:
-    """The offices whose votes a proof carries, in the order of seats; none where the model has no proofs."""
+    """Return the offices whose votes a proof carries, in seat order; empty if the model has no proofs."""
     certificate = _CERTIFICATES.get(type(proof))
     return certificate.signers(proof) if certificate else ()
 
 
 def proves(proof: Proof | None, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:
-    """True when the proof shows by itself that the consortium decided this batch here; never without a proof."""
+    """Return whether the proof alone shows that the consortium decided this batch at this height. False for None."""
     certificate = _CERTIFICATES.get(type(proof))
     return certificate is not None and certificate.holds(proof, height, batch, membership, verifier)

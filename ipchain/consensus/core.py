@@ -88,8 +88,10 @@ class Observe(Struct, frozen=True, gc=False):
 Effect = Persist | Send | Broadcast | SetTimer | CancelTimer | Commit | Observe
 
 SKIPPED: Final = "skipped:"
-"""With a number of microseconds, the name of a timeout that nobody has set: a simulation has skipped so much time in
-which only heartbeats were due. Only a model that `hears_of_skips` gets it, and it must have no effects."""
+"""The prefix of a pseudo-timeout's name, followed by the microseconds that a simulation has skipped.
+
+Only heartbeats were due in that time. Only a model with `hears_of_skips` gets it, and it must have no effects.
+"""
 
 NOTHING: Final[tuple[Effect, ...]] = ()
 """No effects: the result of most votes, without building a list."""
@@ -117,7 +119,7 @@ class Pending(Protocol):
         ...
 
     def adopt(self, batch: Batch) -> None:
-        """At a start, take over the entries of a block that is dropped; their offices may have lost them."""
+        """At startup, add the entries of a dropped block to the mempool; their offices may have lost them."""
         ...
 
     def oldest_since(self) -> Micros | None:
@@ -170,7 +172,7 @@ Seat = CoreContext
 class CoreStatus(Struct, frozen=True):
     """What a core is doing, for traces, tests and faults aimed at a role.
 
-    `round` is the protocol's own count (term, view); `leader` is whom this office follows in it, if known.
+    `round` is the protocol's own counter (term, view); `leader` is the leader of that round, if known.
     """
 
     role: str

@@ -67,7 +67,7 @@ def asked(purpose: str, statement: bytes) -> Asked | None:
     question: Question | None = QUESTIONS.get(purpose, {}).get(kind) if isinstance(kind, str) else None
     if question is None or len(parts) <= max(question.fields):
         return None
-    return Asked(str(kind), tuple(parts[place] for place in question.fields), question.offence)
+    return Asked(str(kind), tuple(parts[index] for index in question.fields), question.offence)
 
 
 def proven(evidence: Evidence, verifier: Verifier) -> Asked | None:
@@ -79,6 +79,8 @@ def proven(evidence: Evidence, verifier: Verifier) -> Asked | None:
         (evidence.first, evidence.first_signature),
         (evidence.second, evidence.second_signature),
     )
-    if all(verifier.verify(evidence.against, evidence.purpose, said, signature) for said, signature in signed):
+    if all(
+        verifier.verify(evidence.against, evidence.purpose, statement, signature) for statement, signature in signed
+    ):
         return first
     return None

@@ -26,7 +26,7 @@ LATEST: Final[Micros] = 2**53
 """Largest valid timestamp of a batch; a larger number might not be encodable."""
 
 Decision = tuple[Height, Batch, Any]
-"""Height, batch, and what proves it."""
+"""The height, the batch and its proof."""
 
 
 class LearnerMessages(Struct, frozen=True):
@@ -102,11 +102,11 @@ class ProofLearner:
         if decision is None or not self._is_proven(decision):
             return NOTHING
         _, batch, proof = decision
-        committed = Commit(height, batch, proof)
+        commit = Commit(height, batch, proof)
         if height + 1 in self._early or height >= self._asked_from + PAGE - 1:
             # More decisions are buffered or available: continue once the office has executed this one.
-            return (committed, SetTimer(GO_ON, 0))
-        return (committed,)
+            return (commit, SetTimer(GO_ON, 0))
+        return (commit,)
 
     def _is_proven(self, decision: Decision) -> bool:
         height, batch, proof = decision
@@ -120,5 +120,5 @@ class ProofLearner:
         )
 
     def _serve(self, sender: OfficeId, first: Height) -> Sequence[Effect]:
-        answer = self._messages.answer
-        return [Send(sender, answer(*decision)) for decision in page(self._seat.history, first)]
+        build_response = self._messages.answer
+        return [Send(sender, build_response(*decision)) for decision in page(self._seat.history, first)]

@@ -83,14 +83,14 @@ NOT_NAMED: Final = Digest(bytes(32))
 
 
 def field_of(message: Any, path: Path) -> Any:
-    """The value at the end of the path."""
+    """Return the nested field that the path names."""
     for name in path:
         message = getattr(message, name)
     return message
 
 
 def with_field(message: MessageT, path: Path, value: object) -> MessageT:
-    """The same message with this value at the end of the path."""
+    """Return a copy of the message with the nested field that the path names set to `value`."""
     name, *rest = path
     if rest:
         value = with_field(getattr(message, name), tuple(rest), value)

@@ -19,15 +19,15 @@ from ipchain.identity.roster import Membership
 from ipchain.names import Digest, Height, Micros, OfficeId
 
 RoundWord = Literal["term", "view", "round", "turn"]
-"""What a protocol calls the count that rises when its leader changes."""
+"""A protocol's name for the counter that increases when its leader changes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Certificate:
-    """What the decisions of a protocol carry to prove themselves.
+    """The type of a protocol's decision proofs, and the functions that read them.
 
-    `holds` is true when the proof shows by itself that these members decided this batch at this height; it never
-    raises, whatever the proof contains. `signers` are the offices whose votes it carries, in the order of seats.
+    `holds` is true when the proof alone shows that these members decided this batch at this height; it never raises,
+    whatever the proof contains. `signers` returns the offices whose votes it carries, in seat order.
     """
 
     struct: type[Struct]
@@ -102,15 +102,15 @@ class Model:
         return self.proves and self.next_epoch is not None
 
     def delays_for(self, members: int) -> int:
-        """Message delays from an entry at the leader of an idle network to its decision."""
+        """Return the message delays from an entry's arrival at the leader of an idle network to its decision."""
         return self.delays if isinstance(self.delays, int) else self.delays(members)
 
     def liars(self, members: int) -> int:
-        """How many members may lie without harm to safety."""
+        """Return how many members may be Byzantine without harm to safety."""
         return self.tolerated(members) if self.trust == "may lie" else 0
 
     def spare(self, members: int) -> int:
-        """How many members, whichever they are, may be silent while the others decide."""
+        """Return how many members, whichever they are, may be down while the others still decide."""
         return 0 if self.rests_on_one(members) else members - self.quorum(members)
 
     def rests_on_one(self, members: int) -> bool:

@@ -55,7 +55,7 @@ MISTAKES = (
     own_edit("G08", "tendermint", "a later polka for another value does not free a locked office to prevote",
              Algorithm.upon_proposal_with_polka, " or locked.round <= proposal.polka.round", ""),
     own_edit("G09", "authority", "a GiveUp of an earlier lap counts for opening this one",
-             LapChange._heard_before, " if said.turn >= turn - 1", ""),
+             LapChange._heard_before, " if give_up.turn >= turn - 1", ""),
     own_edit("G10", "authority", "the shortcut to finality counts blocks, not different signers",
              made_final_by, "len(set(map(_signer, first)))", "len(first)"),
     own_edit("G11", "hub", "a fee paid to one office settles the instalment of that day at another",

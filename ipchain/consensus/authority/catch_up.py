@@ -41,11 +41,11 @@ class CatchUpSession:
         "early",
     )
 
-    def __init__(self, replica: Replica, safety: SafetyRecord, laps: LapChange, deciding: Finalizer) -> None:
+    def __init__(self, replica: Replica, safety: SafetyRecord, laps: LapChange, finalizer: Finalizer) -> None:
         self._replica = replica
         self._safety = safety
         self._laps = laps
-        self._finalizer = deciding
+        self._finalizer = finalizer
         self._claims: dict[OfficeId, Status] = {}
         self.early: dict[Height, Decided] = {}
         self._asked_from: Height = 0
@@ -102,7 +102,7 @@ class CatchUpSession:
     # ---- fetching -------------------------------------------------------------------------------
 
     def missing(self, member: OfficeId, out: list[Effect]) -> None:
-        """Note that a peer has missing blocks, and request them unless they arrive soon."""
+        """Note that a peer has blocks that this office lacks, and request them unless they arrive soon."""
         self._claims.setdefault(member, Status(self._replica.chain.turn + 1, 0, 0, 0, asks=False))
         self._watch(out)
 
@@ -115,18 +115,19 @@ class CatchUpSession:
         """Request everything after the ledger from this peer."""
         self.asked = member
         self._asked_from = self._replica.executed + 1
-        self.early = {height: one for height, one in self.early.items() if height >= self._asked_from}
+        self.early = {height: decision for height, decision in self.early.items() if height >= self._asked_from}
         out.append(Send(member, CatchUp(self._asked_from)))
         self._watch(out)
 
     def on_timer(self, out: list[Effect]) -> None:
-        """The gap has not closed, or the answer has not come: ask the next office that is ahead."""
+        """Ask the next office that is ahead, because the gap has not closed or the response has not arrived."""
         self._timer_runs = False
-        last, self.asked = self.asked, None
+        last_asked, self.asked = self.asked, None
         self._claims = {office: claim for office, claim in self._claims.items() if self._is_ahead(claim)}
-        ahead = sorted(self._claims)
-        if ahead:
-            self.fetch(next((office for office in ahead if last is not None and office > last), ahead[0]), out)
+        peers_ahead = sorted(self._claims)
+        if peers_ahead:
+            later_peers = (office for office in peers_ahead if last_asked is not None and office > last_asked)
+            self.fetch(next(later_peers, peers_ahead[0]), out)
 
     def on_catch_up(self, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a page of decisions; after the last page, the unfinalised blocks."""

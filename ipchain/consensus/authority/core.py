@@ -32,7 +32,7 @@ TIMERS: Final = (BATCH, timing.TURN, timing.RESEND, STATUS, timing.CATCH_UP, tim
 
 
 class AuthorityCore:
-    """One office of the rotation. `_asked_at` is when it last asked what it may have missed."""
+    """One office's replica. `_asked_at` is when it last asked its peers for missed messages."""
 
     __slots__ = (
         "_asked_at",
@@ -73,9 +73,9 @@ class AuthorityCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
-        again = bool(replica.seat.recovered) or replica.executed > 0
-        replica.trace_turn("restart" if again else "start", out)
-        if again:
+        is_restart = bool(replica.seat.recovered) or replica.executed > 0
+        replica.trace_turn("restart" if is_restart else "start", out)
+        if is_restart:
             self._laps.remember_own()
             self._laps.resend(out)
             if self._laps.has_given_up:
@@ -162,7 +162,7 @@ class AuthorityCore:
             self._laps.begin_epoch()
 
     def _settled(self, now: Micros, out: list[Effect]) -> Sequence[Effect]:
-        """Do everything that the last input has made possible."""
+        """Commit, sign, fetch and set timers, as far as the last input allows. Return all effects."""
         if self._finalizer.unexecuted:
             self._check_epoch(now, out)
         replica = self._replica
@@ -189,12 +189,12 @@ class AuthorityCore:
     def _report_back(self, out: list[Effect]) -> None:
         """If the others skip this office, tell them that it is up; only once per lap while it is penalised."""
         replica = self._replica
-        last = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
-        if last is None or replica.me not in last.away or last == self._reported or self._laps.has_given_up:
+        head = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
+        if head is None or replica.me not in head.away or head == self._reported or self._laps.has_given_up:
             return
-        told = self._reported
-        if told is None or replica.is_trusted(replica.me) or lap_of(told.turn) < lap_of(last.turn):
-            self._reported = last
+        last_reported = self._reported
+        if last_reported is None or replica.is_trusted(replica.me) or lap_of(last_reported.turn) < lap_of(head.turn):
+            self._reported = head
             out.append(Broadcast(self._catch_up.status(asks=False)))
 
     # ---- progress -------------------------------------------------------------------------------
@@ -223,15 +223,15 @@ class AuthorityCore:
         replica = self._replica
         if self._laps.has_given_up or not self._has_pending_work:
             return
-        base = replica.progress_at
+        waiting_since = replica.progress_at
         oldest = replica.seat.pending.oldest_since()
         if replica.chain.loaded == 0 and oldest is not None:
             # There may be a pause between two blocks with entries.
             pause_ends = 0 if replica.loaded_at is None else replica.loaded_at + replica.settings.block_interval_us
-            base = max(base, min(oldest, now), min(pause_ends, now))
+            waiting_since = max(waiting_since, min(oldest, now), min(pause_ends, now))
         wait_us = self._timeout_us
-        asked = self._asked_at is not None and base <= self._asked_at <= now
-        step, next_check_us = next_step(now - base, wait_us, asked=asked)
+        has_asked = self._asked_at is not None and waiting_since <= self._asked_at <= now
+        step, next_check_us = next_step(now - waiting_since, wait_us, asked=has_asked)
         if step is TimeoutStep.GIVE_UP:
             self._laps.give_up(out)
             return

@@ -26,7 +26,7 @@ _header: Final[Callable[[Signed], Header]] = attrgetter("header")
 
 
 class Finalizer:
-    """The chain of one office, and what it makes final. `commit_ready` turns that into decisions."""
+    """Extends one office's chain with valid blocks. `commit_ready` commits those that have become final."""
 
     __slots__ = ("_replica", "unexecuted")
 
@@ -55,9 +55,9 @@ class Finalizer:
         if reason:
             replica.refuse(sender, message, reason, out)
             return
-        other = chain.in_turn(header.turn)
-        if other is not None:
-            first, second = other.header, header
+        known_block = chain.in_turn(header.turn)
+        if known_block is not None:
+            first, second = known_block.header, header
             if first.signer == second.signer:
                 evidence = (first.name.hex(), second.name.hex())
                 out.append(Observe(Contradicted(replica.me, second.signer, SIGN, second.turn, 0, *evidence)))
@@ -95,15 +95,15 @@ class Finalizer:
         """Switch to the valid branch with the latest turn."""
         replica, chain = self._replica, self._replica.chain
         while (branch := chain.better()) is not None:
-            fork = chain.shared_with(branch)
-            place = fork
-            while place < len(branch) and self._is_valid_at(branch, place):
-                place += 1
-            if place < len(branch):
-                chain.drop(branch[place])
-                replica.refuse(sender, branch[place], refusals.OUT_OF_TURN, out)
+            fork_index = chain.shared_with(branch)
+            index = fork_index
+            while index < len(branch) and self._is_valid_at(branch, index):
+                index += 1
+            if index < len(branch):
+                chain.drop(branch[index])
+                replica.refuse(sender, branch[index], refusals.OUT_OF_TURN, out)
                 continue
-            if fork < len(chain.blocks):
+            if fork_index < len(chain.blocks):
                 # The entries of the abandoned branch are available again.
                 replica.seat.pending.take_back()
             chain.follow(branch)
@@ -111,41 +111,41 @@ class Finalizer:
             if lap_of(chain.turn) > replica.lap:
                 replica.enter(now, lap_of(chain.turn), TURN_OVER, out)
 
-    def _is_valid_at(self, branch: Sequence[Signed], place: int) -> bool:
+    def _is_valid_at(self, branch: Sequence[Signed], index: int) -> bool:
         """True when this block follows the one before it, and is signed by the office whose turn it is."""
         replica = self._replica
-        chain, header = replica.chain, branch[place].header
+        chain, header = replica.chain, branch[index].header
         is_next = header.parent == chain.head and header.turn == replica.next_turn
-        parent_turn = branch[place - 1].header.turn if place else chain.root_turn
+        parent_turn = branch[index - 1].header.turn if index else chain.root_turn
         return (
-            header.height == chain.height + place + 1
+            header.height == chain.height + index + 1
             and may_follow(header.turn, parent_turn)
-            and header.signer == (replica.in_turn if is_next else replica.signer_of(branch[:place], header.turn))
+            and header.signer == (replica.in_turn if is_next else replica.signer_of(branch[:index], header.turn))
         )
 
     # ---- decisions ------------------------------------------------------------------------------
 
     def commit_ready(self, now: Micros, out: list[Effect]) -> bool:
-        """Commit what is final, in the order of heights. True when nothing has to be executed before going on."""
-        blocks, needed = self._replica.chain.blocks, self._replica.committee.majority
-        while not self.unexecuted and len(blocks) >= needed:
+        """Commit the final blocks in height order. Return False if a decision must be executed before continuing."""
+        blocks, quorum = self._replica.chain.blocks, self._replica.committee.majority
+        while not self.unexecuted and len(blocks) >= quorum:
             headers = tuple(map(_header, blocks))
-            place = made_final_by(headers, needed)
-            if place is None:
+            final_index = made_final_by(headers, quorum)
+            if final_index is None:
                 break
-            self.commit(now, blocks[0].batch, Built(headers[: place + 1]), out)
+            self.commit(now, blocks[0].batch, Built(headers[: final_index + 1]), out)
         return not self.unexecuted
 
     def commit(self, now: Micros, batch: Batch, proof: Built, out: list[Effect]) -> None:
-        """This batch is decided at the next height."""
+        """Commit this batch at the next height."""
         replica, header = self._replica, proof.headers[0]
         if replica.chain.move_root(header.name, header.turn):
             # Another branch was decided, so the entries of this one are available again.
             replica.seat.pending.take_back()
         replica.decided(header)
         replica.progress_at = now
-        shown = QuorumReached(replica.me, header.turn, header.height, hexadecimal(batch.digest), builders_of(proof))
-        out.append(Observe(shown))
+        event = QuorumReached(replica.me, header.turn, header.height, hexadecimal(batch.digest), builders_of(proof))
+        out.append(Observe(event))
         out.append(Commit(header.height, batch, proof))
         if batch.entries:
             replica.failures = 0
@@ -165,16 +165,16 @@ class Finalizer:
         replica = self._replica
         if replica.seat.roster.epoch_at(replica.executed) == replica.committee.epoch:
             return False
-        ended, replica.committee = replica.committee.epoch, replica.committee_now()
-        self.begin_epoch(replica.chain.root, replica.chain.root_turn, ended)
+        ended_epoch, replica.committee = replica.committee.epoch, replica.committee_now()
+        self.begin_epoch(replica.chain.root, replica.chain.root_turn, ended_epoch)
         replica.enter(now, replica.lap, "new members", out)
         return True
 
-    def begin_epoch(self, root: Digest, turn: int, ended: int) -> None:
-        """Other members sign what follows this block of the epoch `ended`, in laps that the old ones never reach."""
+    def begin_epoch(self, root: Digest, turn: int, ended_epoch: int) -> None:
+        """Start the new epoch after this block, the last of `ended_epoch`, in laps that the old members never reach."""
         replica = self._replica
         # Keys can be renewed several times after one block, and each of those epochs may have signed turns.
-        replica.lap = lap_of(turn) + EPOCH_LAPS * (replica.committee.epoch - ended)
+        replica.lap = lap_of(turn) + EPOCH_LAPS * (replica.committee.epoch - ended_epoch)
         replica.chain.begin(root, replica.executed, last_of(replica.lap - 1))
         replica.last = None
         replica.ready = dict.fromkeys(replica.committee.offices, replica.lap)

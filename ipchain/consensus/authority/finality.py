@@ -30,26 +30,26 @@ from ipchain.names import Digest, Height, OfficeId
 _signer: Final[Callable[[Header], OfficeId]] = attrgetter("signer")
 
 
-def made_final_by(headers: Sequence[Header], needed: int) -> int | None:
-    """The index of the header that makes the first block of this chain final; None if none does."""
+def made_final_by(headers: Sequence[Header], quorum: int) -> int | None:
+    """Return the index of the header that makes the first block of this chain final; None if none does."""
     # Usually the first blocks are of one lap and of different offices.
-    first = headers[:needed]
-    if len(set(map(_signer, first))) == needed and lap_of(first[0].turn) == lap_of(first[-1].turn):
-        return needed - 1
+    first = headers[:quorum]
+    if len(set(map(_signer, first))) == quorum and lap_of(first[0].turn) == lap_of(first[-1].turn):
+        return quorum - 1
     signers: set[OfficeId] = set()
     turns = range(0)
-    for place, header in enumerate(headers):
+    for index, header in enumerate(headers):
         if header.turn not in turns:
             turns = turns_of(lap_of(header.turn))
             signers.clear()
         signers.add(header.signer)
-        if len(signers) >= needed:
-            return place
+        if len(signers) >= quorum:
+            return index
     return None
 
 
 def builders_of(proof: Built) -> tuple[OfficeId, ...]:
-    """The offices whose signatures make a decision final: those of the last lap, in the order of their codes."""
+    """Return the offices whose signatures make a decision final: those of the last lap, sorted by code."""
     headers = proof.headers
     lap = lap_of(headers[-1].turn)
     if lap_of(headers[0].turn) != lap:
@@ -58,7 +58,7 @@ def builders_of(proof: Built) -> tuple[OfficeId, ...]:
 
 
 def built_holds(proof: Built, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:
-    """True when these members made exactly this batch final at this height. Whatever the proof contains, no error."""
+    """Return whether the proof shows that these members finalised this batch at this height. Never raises."""
     headers = proof.headers
     if not headers or not all(header.is_well_formed for header in headers):
         return False
@@ -85,9 +85,9 @@ def follows(parent: Header, child: Header) -> bool:
     )
 
 
-def may_follow(turn: int, parent: int) -> bool:
+def may_follow(turn: int, parent_turn: int) -> bool:
     """True if this turn may follow the parent's: it is the next one, or the first of a later lap."""
-    return turn == parent + 1 or (turn > parent and turn == first_of(lap_of(turn)))
+    return turn == parent_turn + 1 or (turn > parent_turn and turn == first_of(lap_of(turn)))
 
 
 def is_number(number: int) -> bool:

@@ -1,11 +1,11 @@
-"""The blocks above the last decided one, and which of their branches this office follows.
+"""Fork choice: the blocks above the last decided one, and which of their branches this office follows.
 
-The rule for forks: the branch whose last block has the latest turn. Two blocks of one lap are never on different
+The office follows the branch whose last block has the latest turn. Two blocks of one lap are never on different
 branches, so a later lap wins over an earlier one, however long that was.
 Source: our design; Clique and Aura follow the heavier or longer branch, which can leave a final block behind.
-Bounded: `MOST_STRAY` blocks that are on no branch yet or no more; those of the lowest turns go first.
+Bounded: `MOST_STRAY` stray blocks, which are not on the followed branch; those of the lowest turns are dropped first.
 
-Not here: whether a block is sound (`deciding`).
+Not here: the validation of blocks (`deciding`).
 """
 
 from collections.abc import Sequence
@@ -18,7 +18,7 @@ MOST_STRAY: Final = 256
 
 
 class ForkChoice:
-    """The branch this office follows, `blocks`, and strays.
+    """The branch that this office follows (`blocks`), and the stray blocks that are not on it.
 
     The root is the last decided block. `loaded` counts the blocks with entries on the branch. `head` and `turn` are the
     digest and the turn of its last block, or of the root. `strays` counts the blocks that are not on it.
@@ -30,7 +30,7 @@ class ForkChoice:
         self.begin(root, height, turn)
 
     def begin(self, root: Digest, height: Height, turn: int) -> None:
-        """Start anew with nothing but a root."""
+        """Drop all blocks and start again from this root."""
         self.root, self.height, self.root_turn = root, height, turn
         self.head, self.turn = root, turn
         self.blocks: list[Signed] = []
@@ -47,26 +47,24 @@ class ForkChoice:
         return self.height + len(self.blocks)
 
     def holds(self, name: Digest) -> bool:
-        """True for a block that is here, on the branch or stray, and for the root."""
+        """Return whether this is the digest of the root or of a stored block, on the branch or stray."""
         return name in self._by_name or name == self.root
 
     def in_turn(self, turn: int) -> Signed | None:
-        """The block of this turn, if it is here."""
+        """Return the stored block of this turn, or None."""
         return self._by_turn.get(turn)
 
     # ---- growing ---------------------------------------------------------------------------------
 
     def add(self, block: Signed) -> None:
-        """Keep a block; `follow` looks whether it belongs to the branch."""
+        """Store a block. It is a stray until `follow` puts it on the branch."""
         self._by_name[block.header.name] = block
         self._by_turn[block.header.turn] = block
         self.strays = len(self._by_name) - len(self.blocks)
         if self.strays > MOST_STRAY:
-            followed = {one.header.name for one in self.blocks}
-            stray = min(
-                (one for name, one in self._by_name.items() if name not in followed), key=lambda one: one.header.turn
-            )
-            self.drop(stray)
+            followed = {member.header.name for member in self.blocks}
+            strays = (stray for name, stray in self._by_name.items() if name not in followed)
+            self.drop(min(strays, key=lambda stray: stray.header.turn))
 
     def drop(self, block: Signed) -> None:
         """Forget a stray block."""
@@ -75,25 +73,25 @@ class ForkChoice:
         self.strays = len(self._by_name) - len(self.blocks)
 
     def better(self) -> Sequence[Signed] | None:
-        """The branch of the latest turn that reaches down to the root, if it is later than the one followed."""
+        """Return the branch from the root with the latest turn; None unless it is later than the followed one."""
         if not self.strays:
             return None
         turn, head = self.turn, self.head
         newest = next(reversed(self._by_name.values()))
         if self.strays == 1 and newest.header.parent == head and newest.header.turn > turn:
             return (*self.blocks, newest)  # the usual new block needs no search
-        later = [block for block in self._by_name.values() if block.header.turn > turn]
+        later_blocks = [block for block in self._by_name.values() if block.header.turn > turn]
         unrooted: set[Digest] = set()
-        for end in sorted(later, key=lambda block: -block.header.turn):
-            if end.header.parent == head:
-                return (*self.blocks, end)
-            branch = self._down_from(end, unrooted)
+        for tip in sorted(later_blocks, key=lambda block: -block.header.turn):
+            if tip.header.parent == head:
+                return (*self.blocks, tip)
+            branch = self._down_from(tip, unrooted)
             if branch is not None:
                 return branch
         return None
 
     def follow(self, branch: Sequence[Signed]) -> None:
-        """This is the branch from now on."""
+        """Switch to this branch."""
         shared = self.shared_with(branch)
         while len(self.blocks) > shared:
             self.loaded -= bool(self.blocks.pop().batch.entries)
@@ -117,11 +115,11 @@ class ForkChoice:
             shared -= 1
         return shared
 
-    def _down_from(self, end: Signed, unrooted: set[Digest]) -> list[Signed] | None:
+    def _down_from(self, tip: Signed, unrooted: set[Digest]) -> list[Signed] | None:
         """The branch from the root to this block. `unrooted` caches the blocks that do not reach the root."""
-        if end.header.name in unrooted:
+        if tip.header.name in unrooted:
             return None
-        branch = [end]
+        branch = [tip]
         while branch[-1].header.parent != self.root:
             parent = self._by_name.get(branch[-1].header.parent)
             if parent is None or parent.header.height <= self.height or parent.header.name in unrooted:
@@ -146,7 +144,7 @@ class ForkChoice:
         self.root, self.height, self.root_turn = name, self.height + 1, turn
         self._find_head()
         if self.strays:
-            for block in [one for one in self._by_name.values() if one.header.height <= self.height]:
+            for block in [stored for stored in self._by_name.values() if stored.header.height <= self.height]:
                 self.drop(block)
         return abandoned
 

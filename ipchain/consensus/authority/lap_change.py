@@ -46,12 +46,12 @@ class LapChange:
         return self._safety.gave_up >= last_of(self._replica.lap)
 
     def give_up(self, out: list[Effect]) -> None:
-        """Sign nothing more in this lap, and say so."""
+        """Abandon this lap: sign nothing more in it, and broadcast a GiveUp."""
         replica = self._replica
-        said = self._safety.give_up(replica.committee, replica.chain, last_of(replica.lap), out)
-        self._said[replica.me] = said
+        give_up = self._safety.give_up(replica.committee, replica.chain, last_of(replica.lap), out)
+        self._said[replica.me] = give_up
         replica.ready[replica.me] = replica.lap + 1
-        out.append(Broadcast(said))
+        out.append(Broadcast(give_up))
         self.watch(out)
 
     def watch(self, out: list[Effect]) -> None:
@@ -68,15 +68,15 @@ class LapChange:
 
     def remember_own(self) -> None:
         """After a restart, count this office's GiveUp again if it is of the current epoch."""
-        said = self._safety.said
-        if said is not None and said.epoch == self._replica.committee.epoch:
-            self._said[self._replica.me] = said
+        give_up = self._safety.said
+        if give_up is not None and give_up.epoch == self._replica.committee.epoch:
+            self._said[self._replica.me] = give_up
 
     def tell(self, member: OfficeId, turn: int, out: list[Effect]) -> None:
         """Send this office's GiveUp to a member that is at an earlier turn."""
-        said = self._safety.said
-        if said is not None and said.turn > turn and said.epoch == self._replica.committee.epoch:
-            out.append(Send(member, said))
+        give_up = self._safety.said
+        if give_up is not None and give_up.turn > turn and give_up.epoch == self._replica.committee.epoch:
+            out.append(Send(member, give_up))
 
     # ---- others ---------------------------------------------------------------------------------
 
@@ -93,8 +93,8 @@ class LapChange:
             else:
                 out.append(Send(sender, status))
             return
-        held = self._said.get(sender)
-        if held is None or held.turn < message.turn:
+        previous = self._said.get(sender)
+        if previous is None or previous.turn < message.turn:
             self._said[sender] = message
             replica.ready[sender] = lap_of(message.turn) + 1
             self._begun = max(self._begun, lap_of(message.turn))
@@ -118,11 +118,11 @@ class LapChange:
         """The members that have abandoned this lap."""
         if not self._said:
             return set()
-        last = last_of(self._replica.lap)
-        return {office for office, said in self._said.items() if said.turn >= last}
+        last_turn = last_of(self._replica.lap)
+        return {office for office, give_up in self._said.items() if give_up.turn >= last_turn}
 
     def was_given_up(self, turn: int) -> bool:
-        """True for the first turn of a lap that does not simply follow the last turn of the lap before."""
+        """Return whether this turn opens a lap after the previous lap was abandoned before its last turn."""
         return turn == first_of(self._replica.lap) and self._replica.chain.turn != turn - 1
 
     def may_open(self, turn: int) -> bool:
@@ -135,17 +135,17 @@ class LapChange:
         if not self.was_given_up(turn):
             return True
         replica = self._replica
-        heard = self._heard_before(turn)
-        further = [office for office in sorted(heard) if heard[office].held > replica.chain.turn]
-        if len({replica.me, *heard}.difference(further)) >= replica.committee.majority:
+        give_ups = self._heard_before(turn)
+        further = [office for office in sorted(give_ups) if give_ups[office].held > replica.chain.turn]
+        if len({replica.me, *give_ups}.difference(further)) >= replica.committee.majority:
             return True
         if further:
-            replica.wants_help_of = max(further, key=lambda office: heard[office].held)
+            replica.wants_help_of = max(further, key=lambda office: give_ups[office].held)
         return False
 
     def _heard_before(self, turn: int) -> dict[OfficeId, GiveUp]:
         """The GiveUps for the lap before this turn, or for a later one."""
-        return {office: said for office, said in self._said.items() if said.turn >= turn - 1}
+        return {office: give_up for office, give_up in self._said.items() if give_up.turn >= turn - 1}
 
     @property
     def awaits_silent_signer(self) -> bool:
@@ -154,13 +154,15 @@ class LapChange:
         turn = replica.next_turn
         if not self.was_given_up(turn) or len(self._heard_before(turn)) < replica.committee.majority:
             return False
-        first = replica.in_turn
-        return first is not None and (replica.ready.get(first, -1) < replica.lap or not replica.is_trusted(first))
+        first_signer = replica.in_turn
+        if first_signer is None:
+            return False
+        return replica.ready.get(first_signer, -1) < replica.lap or not replica.is_trusted(first_signer)
 
     # ---- after an input --------------------------------------------------------------------------
 
     def review(self, now: Micros, out: list[Effect]) -> None:
-        """Begin the next lap when more than half gave this one up; give it up when it can lead to nothing."""
+        """Begin the next lap once a majority has abandoned this one. Abandon this lap if it cannot make progress."""
         replica = self._replica
         if self._begun > replica.lap:
             self._begin(now, self._begun, out)
@@ -179,19 +181,19 @@ class LapChange:
         self._replica.enter(now, lap, "given up", out)
 
     def _cannot_progress(self) -> bool:
-        """True when too few are left in this lap to make anything final, or its next office will never sign."""
+        """Return whether too few members remain in this lap to finalise a block, or its next signer will never sign."""
         replica = self._replica
         gone = self.gone()
         if not gone and replica.in_turn is not None:
             return False
-        left = [office for office in replica.committee.offices if office not in gone]
-        if len(left) < replica.committee.majority or replica.in_turn in gone:
+        remaining = [office for office in replica.committee.offices if office not in gone]
+        if len(remaining) < replica.committee.majority or replica.in_turn in gone:
             return True
-        # Barred from beginning the lap: go on to one who is not, if there is one.
+        # If the lap's first signer is barred, move on to the next lap, provided that a ready member is not barred.
         barred = replica.committee.barred(replica.signers(replica.chain.blocks))
-        opening = replica.next_turn == first_of(replica.lap)
+        is_first_turn = replica.next_turn == first_of(replica.lap)
         return (
-            opening
+            is_first_turn
             and replica.in_turn is None
-            and any(replica.ready.get(office, -1) >= replica.lap for office in left if office not in barred)
+            and any(replica.ready.get(office, -1) >= replica.lap for office in remaining if office not in barred)
         )

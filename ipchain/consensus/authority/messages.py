@@ -17,7 +17,7 @@ from ipchain.ledger.cached_field import cached_field
 from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
-"""No turn or height of a run is larger."""
+"""The upper bound of turns and heights."""
 
 MOST_MEMBERS: Final = 1024
 
@@ -26,7 +26,7 @@ DigestField = Annotated[Digest, Meta(min_length=32, max_length=32)]
 
 
 class Header(Struct, frozen=True, array_like=True, dict=True, tag=112):
-    """One block of the chain. `batch` is a digest; `away` are the offices that are passed over from here on."""
+    """A block without its entries. `batch` is their digest; `away` lists the offices that are skipped from here on."""
 
     epoch: Count
     height: Count
@@ -61,7 +61,7 @@ class Signed(Struct, frozen=True, array_like=True, tag=113):
 
 
 class GiveUp(Struct, frozen=True, array_like=True, gc=False, tag=114):
-    """The sender signs nothing up to this turn any more; `head` is the end of the chain it holds, of turn `held`."""
+    """The sender's promise to sign nothing more up to `turn`. `head` is its latest block, of turn `held`."""
 
     epoch: Count
     turn: Count
@@ -118,4 +118,4 @@ class Kept(Struct, frozen=True, array_like=True, tag=119):
 
 
 AuthorityMessage = Signed | GiveUp | Status | CatchUp | Decided
-"""Everything one office sends to another; hosts decode with it."""
+"""All messages of this protocol; hosts decode with it."""

@@ -43,19 +43,19 @@ MESSAGE_TABLE: Final = MessageTable(
     kinds={
         Signed: MessageKind(
             "proposal", ("header", "turn"), ("header", "height"), ("header", "batch"), ("header", "signature"),
-            lambda m, among: statement_of(among.name, m.header),
-            lambda m: m.batch,
-            lambda m, batch: Signed(replace(m.header, batch=batch.digest), batch),
+            lambda message, members: statement_of(members.name, message.header),
+            lambda message: message.batch,
+            lambda message, batch: Signed(replace(message.header, batch=batch.digest), batch),
         ),
         GiveUp: MessageKind("change", ("turn",)),
         Decided: MessageKind(
-            "repair", (), ("height",), batch=lambda m: m.batch,
-            with_batch=lambda m, batch: Decided(m.height, batch, m.proof),
+            "repair", (), ("height",), batch=lambda message: message.batch,
+            with_batch=lambda message, batch: Decided(message.height, batch, message.proof),
         ),
     },
     questions={SIGN: Question((1, 4), "equivocation")},
     members_digest=lambda _settings, members: committee_name(members),
-    campaign=lambda status, _me, among: GiveUp(among.epoch, status.round, 0, NOT_NAMED),
+    campaign=lambda status, _me, members: GiveUp(members.epoch, status.round, 0, NOT_NAMED),
     leader_timeout_us=lambda settings: settings.turn_timeout_us,
 )  # fmt: skip
 

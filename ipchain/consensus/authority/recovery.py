@@ -18,9 +18,9 @@ from ipchain.consensus.renewal import check_last_block
 from ipchain.errors import InvariantViolation
 
 
-def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records: Sequence[Record]) -> None:
+def recover(replica: Replica, safety: SafetyRecord, finalizer: Finalizer, records: Sequence[Record]) -> None:
     """Load the ledger and replay the records, in write order, into a new replica."""
-    _load_ledger(replica, deciding)
+    _load_ledger(replica, finalizer)
     chain = replica.chain
     is_renewed = replica.seat.roster.is_renewed_after(replica.executed)
     for record in records:
@@ -42,11 +42,11 @@ def recover(replica: Replica, safety: SafetyRecord, deciding: Finalizer, records
     replica.lap = max(replica.lap, *map(lap_of, (chain.turn, safety.signed, safety.gave_up)))
 
 
-def _load_ledger(replica: Replica, deciding: Finalizer) -> None:
-    """The last decided block is the root. Raises ComputerError if a renewal of keys would undo it."""
+def _load_ledger(replica: Replica, finalizer: Finalizer) -> None:
+    """Make the last decided block the root. Raises ComputerError if a renewal of keys would undo it."""
     if replica.executed == 0:
         if replica.committee.epoch:
-            deciding.begin_epoch(BEFORE_ALL, 0, 0)
+            finalizer.begin_epoch(BEFORE_ALL, 0, 0)
         return
     _batch, proof = replica.seat.history.decision(replica.executed)
     if not isinstance(proof, Built):
@@ -55,7 +55,7 @@ def _load_ledger(replica: Replica, deciding: Finalizer) -> None:
     check_last_block(replica.seat, header.epoch)
     epoch = replica.seat.roster.epoch_at(replica.executed - 1)
     if epoch != replica.committee.epoch:
-        deciding.begin_epoch(header.name, header.turn, epoch)
+        finalizer.begin_epoch(header.name, header.turn, epoch)
     else:
         replica.chain.begin(header.name, header.height, header.turn)
         replica.last, replica.lap = header, lap_of(header.turn)

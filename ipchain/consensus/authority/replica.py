@@ -107,22 +107,22 @@ class Replica:
             self._position, self._in_turn = position, self.signer_of(self.chain.blocks, self.next_turn)
         return self._in_turn
 
-    def signer_of(self, before: Sequence[Signed], turn: int) -> OfficeId | None:
+    def signer_of(self, blocks: Sequence[Signed], turn: int) -> OfficeId | None:
         """The signer of a turn, given the blocks after the last decided one."""
-        committee, recent = self.committee, self.signers(before)
+        committee, recent = self.committee, self.signers(blocks)
         if turn == first_of(lap_of(turn)):
             first = committee.first_signer(lap_of(turn))
             return None if first in committee.barred(recent) else first
-        last = before[-1].header if before else self.last
+        last = blocks[-1].header if blocks else self.last
         assert last is not None
         return committee.next_signer(last.signer, last.away, recent)
 
-    def signers(self, before: Sequence[Signed]) -> Sequence[OfficeId]:
+    def signers(self, blocks: Sequence[Signed]) -> Sequence[OfficeId]:
         """The recent signers that matter for the spacing rule, oldest first."""
         count = self.committee.barred_for
         if not count:
             return ()
-        signers = list(map(_signer, before[-count:]))
+        signers = list(map(_signer, blocks[-count:]))
         return signers if len(signers) == count else [*self._signed_last, *signers]
 
     def load_recent_signers(self) -> None:
@@ -132,7 +132,7 @@ class Replica:
         self._signed_last = [batch.proposer for batch, _ in decisions]
 
     def decided(self, header: Header) -> None:
-        """This block is the last decided one now."""
+        """Record this header as that of the last decided block."""
         self.executed, self.last = header.height, header
         self.lap = max(self.lap, lap_of(header.turn))
         self._signed_last = [*self._signed_last[-len(self.committee.offices) :], header.signer]
@@ -144,10 +144,10 @@ class Replica:
 
         One failure may be a restart. An office with a slow link reports back in every lap and then delays it again.
         """
-        times, until = self.penalties.get(office, (0, 0))
-        everyone = len(self.committee.offices)
-        times = min(times + 1, MAX_PENALTY) if self.executed < until + (everyone << MAX_PENALTY) else 1
-        self.penalties[office] = times, self.executed + (everyone << times if times > 1 else 0)
+        failures, penalty_end = self.penalties.get(office, (0, 0))
+        member_count = len(self.committee.offices)
+        failures = min(failures + 1, MAX_PENALTY) if self.executed < penalty_end + (member_count << MAX_PENALTY) else 1
+        self.penalties[office] = failures, self.executed + (member_count << failures if failures > 1 else 0)
 
     def is_trusted(self, office: OfficeId) -> bool:
         """False while the office is penalised: the others skip it if they are enough without it."""
@@ -161,15 +161,15 @@ class Replica:
         if self.loaded_at is not None and self.loaded_at > now:
             self.loaded_at = now
 
-    def enter(self, now: Micros, lap: int, why: str, out: list[Effect]) -> None:
+    def enter(self, now: Micros, lap: int, reason: str, out: list[Effect]) -> None:
         """Enter this lap."""
         self.lap = lap
         self.progress_at = now
-        self.trace_turn(why, out)
+        self.trace_turn(reason, out)
 
-    def trace_turn(self, why: str, out: list[Effect]) -> None:
+    def trace_turn(self, reason: str, out: list[Effect]) -> None:
         """Record the next turn and its signer in the trace."""
-        out.append(Observe(RoundEntered(self.me, self.next_turn, self.in_turn, why)))
+        out.append(Observe(RoundEntered(self.me, self.next_turn, self.in_turn, reason)))
 
     def refuse(self, sender: OfficeId, message: Message, reason: str, out: list[Effect]) -> None:
         """Record a rejected message in the trace."""

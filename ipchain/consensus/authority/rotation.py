@@ -26,17 +26,17 @@ EPOCH_LAPS: Final = 1_000
 
 
 def lap_of(turn: int) -> int:
-    """The lap of a turn: 0 for the turns 1 to `LAP`, -1 for what lies before all turns."""
+    """Return the lap of a turn: 0 for the turns 1 to `LAP`, and -1 before the first turn."""
     return (turn - 1) // LAP
 
 
 def first_of(lap: int) -> int:
-    """The turn with which a lap begins."""
+    """Return the first turn of a lap."""
     return lap * LAP + 1
 
 
 def last_of(lap: int) -> int:
-    """The turn with which a lap ends."""
+    """Return the last turn of a lap."""
     return (lap + 1) * LAP
 
 
@@ -46,13 +46,13 @@ def turns_of(lap: int) -> range:
 
 
 def turn_after(turn: int, lap: int) -> int:
-    """The turn of the next block of this lap, when the last block has that turn."""
+    """Return the turn of the next block in `lap`, after a block of turn `turn`."""
     return turn + 1 if lap_of(turn) == lap else first_of(lap)
 
 
-def in_a_row(members: int, spacing: Fraction) -> int:
+def in_a_row(member_count: int, spacing: Fraction) -> int:
     """The number of consecutive blocks that need distinct signers; at least 1."""
-    return max(1, -(-members * spacing.numerator // spacing.denominator))
+    return max(1, -(-member_count * spacing.numerator // spacing.denominator))
 
 
 def committee_name(membership: Membership) -> Digest:

@@ -39,15 +39,17 @@ def leaving_term(turn: int) -> int:
 
 
 def promise_of(record: Record) -> Promise[int]:
-    """What a record binds its office to, for the safety kernel."""
+    """Return what the record commits its office to, for the safety kernel."""
     assert isinstance(record, Kept), record
     if record.gave_up:
-        (said,) = record.gave_up
+        (give_up,) = record.gave_up
         return Promise(
-            leaving_term(said.turn), (Statement(GIVE_UP, WHOLE_TERM, give_up_statement(record.committee, said)),)
+            leaving_term(give_up.turn), (Statement(GIVE_UP, WHOLE_TERM, give_up_statement(record.committee, give_up)),)
         )
-    own = record.blocks[-1].header
-    return Promise(signing_term(own.turn), (Statement(SIGN, WHOLE_TERM, statement_of(record.committee, own)),))
+    own_header = record.blocks[-1].header
+    return Promise(
+        signing_term(own_header.turn), (Statement(SIGN, WHOLE_TERM, statement_of(record.committee, own_header)),)
+    )
 
 
 class SafetyRecord:
@@ -64,7 +66,7 @@ class SafetyRecord:
 
     @property
     def gave_up(self) -> int:
-        """It signs nothing up to this turn."""
+        """The last turn that this office has given up, or 0. It signs nothing up to that turn."""
         return self.said.turn if self.said else 0
 
     def is_free(self, turn: int) -> bool:
@@ -80,11 +82,11 @@ class SafetyRecord:
         away: tuple[OfficeId, ...],
         out: list[Effect],
     ) -> Signed:
-        """The next block of this chain: durable before everything later in `out`."""
-        about = (committee.epoch, chain.end + 1, turn, chain.head, batch.digest, away)
-        statement = sign_statement(committee.name, *about)
+        """Sign the next block of this chain. Its record is durable before any later effect in `out`."""
+        header_fields = (committee.epoch, chain.end + 1, turn, chain.head, batch.digest, away)
+        statement = sign_statement(committee.name, *header_fields)
         signature = self._kernel.sign(signing_term(turn), SIGN, WHOLE_TERM, statement)
-        block = Signed(Header(*about, self._signer.office, signature), batch)
+        block = Signed(Header(*header_fields, self._signer.office, signature), batch)
         self._keep(committee, chain, (block,), (), out)
         self._kernel.require_durable(signing_term(turn), SIGN, WHOLE_TERM)
         self.signed = turn
@@ -93,12 +95,12 @@ class SafetyRecord:
 
     def give_up(self, committee: Committee, chain: ForkChoice, turn: int, out: list[Effect]) -> GiveUp:
         """Give up all turns up to this one, and persist the current chain."""
-        said = GiveUp(committee.epoch, turn, chain.turn, chain.head)
-        self._keep(committee, chain, (), (said,), out)
+        give_up = GiveUp(committee.epoch, turn, chain.turn, chain.head)
+        self._keep(committee, chain, (), (give_up,), out)
         self._kernel.require_durable(leaving_term(turn), GIVE_UP, WHOLE_TERM)
-        self.said = said
+        self.said = give_up
         out.append(Observe(VoteCast(self._signer.office, GIVE_UP, turn, 0, chain.head.hex())))
-        return said
+        return give_up
 
     def replay(self, record: Kept) -> None:
         """Apply a recovered record. Call this in write order."""
@@ -113,14 +115,14 @@ class SafetyRecord:
         self,
         committee: Committee,
         chain: ForkChoice,
-        own: tuple[Signed, ...],
-        said: tuple[GiveUp, ...],
+        own_blocks: tuple[Signed, ...],
+        give_ups: tuple[GiveUp, ...],
         out: list[Effect],
     ) -> None:
-        new = [block for block in chain.blocks if block.header.name not in self._durable]
-        self._kernel.persist(Kept(committee.name, (*new, *own), said), out)
+        new_blocks = [block for block in chain.blocks if block.header.name not in self._durable]
+        self._kernel.persist(Kept(committee.name, (*new_blocks, *own_blocks), give_ups), out)
         self._durable = {name: height for name, height in self._durable.items() if height > chain.height}
-        self._remember((*new, *own))
+        self._remember((*new_blocks, *own_blocks))
 
     def _remember(self, blocks: Sequence[Signed]) -> None:
         for block in blocks:

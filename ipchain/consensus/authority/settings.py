@@ -18,12 +18,14 @@ from ipchain.names import SECOND, Micros, OfficeId
 class AuthoritySettings:
     """Every office of a consortium must be given the same settings.
 
-    `spacing` is the share of the offices, 0 to 1, that must sign in a row without repeating: of 10 offices at 3/10,
-    each may sign one block in three. The more, the fewer may be away. `turn_timeout_us` is how long progress is waited
-    for before the office whose turn it is is passed over; it grows by half with every failure, up to
-    `turn_timeout_cap_us`. `block_interval_us` is the minimum time between blocks with entries, 0 for none: empty ones
-    that build on them follow at once. `block_size` is the most entries in one block, `status_interval_us` the mean time
-    between two STATUS messages. `first_leader` has the first turn; None means the first seat.
+    - `spacing`: the share of the offices, 0 to 1, that must sign in a row without repeating. Of 10 offices at 3/10,
+      each may sign one block in three. The higher it is, the fewer offices may be down.
+    - `turn_timeout_us`: how long to wait for progress before the current signer is skipped. It grows by half with every
+      failure, up to `turn_timeout_cap_us`.
+    - `block_interval_us`: the minimum time between blocks with entries, 0 for none. Empty blocks follow at once.
+    - `block_size`: the maximum number of entries in one block.
+    - `status_interval_us`: the mean time between two STATUS messages.
+    - `first_leader`: the office with the first turn; None means the first member.
     """
 
     spacing: Fraction = Fraction(3, 10)
@@ -59,5 +61,5 @@ def progress_timeout_us(failures: int, settings: AuthoritySettings) -> Micros:
 
 
 def answer_wait_us(settings: AuthoritySettings) -> Micros:
-    """How long one office may take to answer before another is asked; also how long a gap may close by itself."""
+    """Return the timeout of a catch-up request, which is also how long to wait for a gap to close by itself."""
     return settings.turn_timeout_us // 4

@@ -21,7 +21,7 @@ from ipchain.trace import TURN_OVER, LeaderChosen, RoundEntered
 
 
 class BlockSigner:
-    """One office's turns."""
+    """Builds, signs and broadcasts a block whenever it is this office's turn."""
 
     __slots__ = ("_laps", "_replica", "_safety", "_shown", "pause")
 
@@ -33,7 +33,7 @@ class BlockSigner:
         self._shown = 0
 
     def sign(self, now: Micros, out: list[Effect]) -> bool:
-        """Sign the next block, if it is this office's to sign. True when it did."""
+        """Sign the next block if it is this office's turn. Return whether a block was signed."""
         replica, chain = self._replica, self._replica.chain
         if replica.in_turn != replica.me:  # only members have turns
             return False
@@ -77,30 +77,30 @@ class BlockSigner:
     def _away(self, turn: int) -> tuple[OfficeId, ...]:
         """The offices to skip: those still away, those that gave up this lap, and penalised ones."""
         replica = self._replica
-        before = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
+        parent = replica.chain.blocks[-1].header if replica.chain.blocks else replica.last
         if self._laps.was_given_up(turn):
             missing = [office for office in replica.committee.offices if replica.ready.get(office, -1) < replica.lap]
         else:
             missing = [
-                office for office in (before.away if before else ()) if replica.ready.get(office, -1) < replica.lap
+                office for office in (parent.away if parent else ()) if replica.ready.get(office, -1) < replica.lap
             ]
-        gone = {*missing, *self._laps.gone()} - {replica.me}
+        skipped = {*missing, *self._laps.gone()} - {replica.me}
         if not replica.penalties:
-            return tuple(sorted(gone))
-        # Of those who are there, enough must be left to sign in a row and to make blocks final.
-        spare = (
+            return tuple(sorted(skipped))
+        # Enough offices must remain to satisfy the spacing rule and to finalise blocks.
+        max_extra_skips = (
             len(replica.committee.offices)
-            - len(gone)
+            - len(skipped)
             - max(replica.committee.majority, replica.committee.barred_for + 1)
         )
         penalised = [
-            one
-            for one in replica.committee.offices
-            if one not in gone and one != replica.me and not replica.is_trusted(one)
+            office
+            for office in replica.committee.offices
+            if office not in skipped and office != replica.me and not replica.is_trusted(office)
         ]
-        penalised.sort(key=lambda one: replica.penalties[one][0], reverse=True)
-        most_first = ({*gone, *penalised[:count]} for count in range(min(spare, len(penalised)), 0, -1))
-        return tuple(sorted(next((away for away in most_first if self._advances_finality(turn, away)), gone)))
+        penalised.sort(key=lambda office: replica.penalties[office][0], reverse=True)
+        candidates = ({*skipped, *penalised[:count]} for count in range(min(max_extra_skips, len(penalised)), 0, -1))
+        return tuple(sorted(next((away for away in candidates if self._advances_finality(turn, away)), skipped)))
 
     def _advances_finality(self, turn: int, away: Collection[OfficeId]) -> bool:
         """True if this block finalises another, or its successor adds a new signer.
@@ -110,12 +110,12 @@ class BlockSigner:
         """
         replica = self._replica
         committee, blocks = replica.committee, replica.chain.blocks
-        builders = {block.header.signer for block in blocks if lap_of(block.header.turn) == lap_of(turn)} | {replica.me}
-        following = committee.next_signer(replica.me, away, (*replica.signers(blocks), replica.me))
-        return len(builders) >= committee.majority or following not in builders
+        signers = {block.header.signer for block in blocks if lap_of(block.header.turn) == lap_of(turn)} | {replica.me}
+        next_signer = committee.next_signer(replica.me, away, (*replica.signers(blocks), replica.me))
+        return len(signers) >= committee.majority or next_signer not in signers
 
     def _entries(self, now: Micros, out: list[Effect]) -> Batch | None:
-        """The next entries, if any wait and the pause since the last ones is over."""
+        """Take the next batch from the mempool; None if no entry waits or the block interval is not over."""
         replica = self._replica
         pending, settings = replica.seat.pending, replica.settings
         if pending.oldest_since() is None:

@@ -30,6 +30,6 @@ def statement_of(committee: Digest, header: Header) -> bytes:
     return sign_statement(committee, header.epoch, header.height, header.turn, header.parent, header.batch, header.away)
 
 
-def give_up_statement(committee: Digest, said: GiveUp) -> bytes:
+def give_up_statement(committee: Digest, give_up: GiveUp) -> bytes:
     """The content of a GiveUp, for the safety kernel. It is not signed, because members are trusted."""
-    return encode((GIVE_UP, committee, said.epoch, said.turn, said.held, said.head))
+    return encode((GIVE_UP, committee, give_up.epoch, give_up.turn, give_up.held, give_up.head))

@@ -33,7 +33,7 @@ def is_ahead(claim: Status, replica: Replica) -> bool:
 
 
 def lacks_nodes(replica: Replica) -> bool:
-    """True when a quorum voted for a node that is not here: every honest one of them can give it."""
+    """Return whether the highest certified node is missing. Every honest voter for it can supply it."""
     return replica.high.node not in replica.tree.nodes
 
 
@@ -61,7 +61,7 @@ class CatchUpSession:
         self.early: dict[Height, tuple[OfficeId, Decided]] = {}
         self._asked_from: Height = 0
         self._reached: Height = 0
-        """Up to here the member that was asked has answered without a gap."""
+        """The height up to which the asked member has responded without a gap."""
         self.asked: OfficeId | None = None
 
     # ---- status ---------------------------------------------------------------------------------
@@ -85,9 +85,9 @@ class CatchUpSession:
         if replica.leads:
             self.ask(now, out)
             return
-        question = self.status(asks=True)
-        after = replica.committee.leader_of(replica.committee.last_of_window(replica.view) + 1)
-        out.extend(Send(member, question) for member in (replica.leader, after) if member != replica.me)
+        request = self.status(asks=True)
+        next_leader = replica.committee.leader_of(replica.committee.last_of_window(replica.view) + 1)
+        out.extend(Send(member, request) for member in (replica.leader, next_leader) if member != replica.me)
 
     def absorbs(self, sender: OfficeId, message: Status) -> bool:
         """Handle the common status of a peer that is level with this office and needs nothing. True if it was one."""
@@ -120,10 +120,14 @@ class CatchUpSession:
                 out.append(SetTimer(timing.CATCH_UP, timing.catch_up_wait_us(replica.settings)))
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
-        mine = self.status(asks=False)
-        if mine.view > message.view or mine.certified > message.certified or mine.committed > message.committed:
-            out.append(Send(sender, mine))
-        elif mine.view == message.view:
+        own_status = self.status(asks=False)
+        if (
+            own_status.view > message.view
+            or own_status.certified > message.certified
+            or own_status.committed > message.committed
+        ):
+            out.append(Send(sender, own_status))
+        elif own_status.view == message.view:
             self._voting.propose_again(now, sender, out)
             if sender == self._replica.leader:
                 self._voting.vote_again(out)
@@ -143,14 +147,14 @@ class CatchUpSession:
 
     def on_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
-        replica, asked = self._replica, self.asked
+        replica, asked_member = self._replica, self.asked
         self.asked = None
-        if asked is not None:
-            self._claims.pop(asked, None)
+        if asked_member is not None:
+            self._claims.pop(asked_member, None)
         offices = replica.committee.offices
-        start = offices.index(asked) + 1 if asked in offices else 0
-        for turn in range(len(offices)):
-            member = offices[(start + turn) % len(offices)]
+        start = offices.index(asked_member) + 1 if asked_member in offices else 0
+        for offset in range(len(offices)):
+            member = offices[(start + offset) % len(offices)]
             claim = self._claims.get(member)
             if member != replica.me and (lacks_nodes(replica) or (claim is not None and is_ahead(claim, replica))):
                 self.fetch(now, member, out)
@@ -163,13 +167,13 @@ class CatchUpSession:
 
     def on_progress(self, now: Micros, out: list[Effect]) -> None:
         """After progress, request the next page from the same member, or finish."""
-        replica, asked = self._replica, self.asked
-        if asked is None:
+        replica, asked_member = self._replica, self.asked
+        if asked_member is None:
             return
-        claim = self._claims.get(asked)
+        claim = self._claims.get(asked_member)
         self._reached = max(self._reached, replica.executed)
         if self._reached >= self._asked_from + PAGE - 1:
-            self.fetch(now, asked, out, above=self._reached)
+            self.fetch(now, asked_member, out, above=self._reached)
         elif not lacks_nodes(replica) and (claim is None or not is_ahead(claim, replica)):
             self.asked = None
             out.append(CancelTimer(timing.CATCH_UP))
@@ -184,14 +188,14 @@ class CatchUpSession:
         for height, batch, proof in page(history, message.first):
             assert isinstance(proof, CommitProof), proof
             out.append(Send(sender, Decided(height, batch, proof)))
-        beyond = message.first + PAGE
-        if beyond <= history.height:
+        page_end = message.first + PAGE
+        if page_end <= history.height:
             return
-        end = replica.tree.nodes.get(replica.high.node)
-        if end is not None:
-            heights = range(message.first, beyond)
-            out.extend(Send(sender, proposal) for proposal in end.proposals() if proposal.node.height in heights)
-            if end.height >= beyond:
+        tip = replica.tree.nodes.get(replica.high.node)
+        if tip is not None:
+            heights = range(message.first, page_end)
+            out.extend(Send(sender, proposal) for proposal in tip.proposals() if proposal.node.height in heights)
+            if tip.height >= page_end:
                 return
         if replica.high.signers and replica.high.view > message.certified:
             out.append(Send(sender, replica.high))
@@ -213,7 +217,7 @@ class CatchUpSession:
 
     @property
     def has_more(self) -> bool:
-        """True while the next decision waits here."""
+        """True while the next decision is in the buffer."""
         return self._replica.executed + 1 in self.early
 
     def commit_ready(self, now: Micros, out: list[Effect]) -> None:

@@ -30,7 +30,7 @@ def beginning_of(epoch: int, view: int, node: Digest) -> QuorumCertificate:
 def quorum_certificate_holds(
     certificate: QuorumCertificate, membership: Membership, committee: Digest, verifier: Verifier
 ) -> bool:
-    """True when distinct members, a quorum of them, voted for this node. `committee` is their name in votes."""
+    """Return whether a quorum of distinct members voted for this node. `committee` is the digest in their votes."""
     view, signers = certificate.view, tuple(certificate.signers)
     return (
         0 <= view <= LARGEST
@@ -44,9 +44,9 @@ def quorum_certificate_holds(
 
 
 def timeout_certificate_holds(certificate: TimeoutCertificate, committee: Committee, verifier: Verifier) -> bool:
-    """True when a quorum gave up this view, and `high` is the highest certificate they knew.
+    """Return whether a quorum timed out this view, and `high` is the highest certificate they knew.
 
-    Whether `high` itself holds is not looked at here.
+    The caller must verify `high` itself.
     """
     view, certified = certificate.view, certificate.certified
     if not (is_number(view) and all(map(is_number, certified))):
@@ -56,8 +56,8 @@ def timeout_certificate_holds(certificate: TimeoutCertificate, committee: Commit
         and len(certificate.signers) == len(certified) == len(certificate.signatures)
         and certificate.high.view == max(certified)
         and all(
-            verifier.verify(office, PURPOSE, timeout_statement(committee.name, view, known), signature)
-            for office, known, signature in zip(certificate.signers, certified, certificate.signatures, strict=True)
+            verifier.verify(office, PURPOSE, timeout_statement(committee.name, view, high_view), signature)
+            for office, high_view, signature in zip(certificate.signers, certified, certificate.signatures, strict=True)
         )
     )
 
@@ -69,12 +69,12 @@ def verify_commit_proof(
     nodes, certificate = proof.nodes, proof.certificate
     if proof.chain not in {2, 3} or len(nodes) < proof.chain or not all(node.is_well_formed for node in nodes):
         return False
-    end = nodes[-1]
+    tip = nodes[-1]
     return (
         (nodes[0].height, nodes[0].batch) == (height, batch)
-        and all(_follows(nodes[place], nodes[place + 1]) for place in range(len(nodes) - 1))
-        and end.view - nodes[-proof.chain].view == proof.chain - 1
-        and (certificate.epoch, certificate.view, certificate.node) == (end.epoch, end.view, end.name)
+        and all(_follows(nodes[index], nodes[index + 1]) for index in range(len(nodes) - 1))
+        and tip.view - nodes[-proof.chain].view == proof.chain - 1
+        and (certificate.epoch, certificate.view, certificate.node) == (tip.epoch, tip.view, tip.name)
         and quorum_certificate_holds(
             certificate, membership, committee_name(membership, proof.chain), verifier.about(height)
         )

@@ -24,7 +24,7 @@ EPOCH_STRIDE: Final = 1_000_000
 
 
 class Chaining:
-    """The tree and the certificates on it. `commit_ready` turns what is final into decisions."""
+    """Applies certificates to the tree of proposals. `commit_ready` commits the nodes that have become final."""
 
     __slots__ = ("_replica", "final", "unexecuted")
 
@@ -56,7 +56,7 @@ class Chaining:
         return True
 
     def _certify(self, branch: Branch, certificate: QuorumCertificate) -> None:
-        """This node is certified: lock, and see what is final (algorithm 4, `update`)."""
+        """Mark the node as certified, and update the lock and the highest final node (algorithm 4, `update`)."""
         replica = self._replica
         branch.certificate = certificate
         locked = replica.rules.locked_by(branch)
@@ -81,12 +81,12 @@ class Chaining:
     def commit_ready(self, now: Micros, out: list[Effect]) -> None:
         """Commit the next final node, unless a decision awaits its execution."""
         if self.final is not None and self.unexecuted is None:
-            _, end, certificate = self.final
-            batch, nodes = end.undecided()
+            _, tip, certificate = self.final
+            batch, nodes = tip.undecided()
             self.commit(now, batch, CommitProof(self._replica.rules.chain, nodes, certificate), out)
 
     def commit(self, now: Micros, batch: Batch, proof: CommitProof, out: list[Effect]) -> None:
-        """This batch is decided at the next height."""
+        """Commit this batch at the next height."""
         replica = self._replica
         node = proof.nodes[0]
         height = replica.executed = node.height
@@ -97,26 +97,26 @@ class Chaining:
             self.final = None
         if batch.entries:
             replica.failures = 0
-        decided = QuorumReached(replica.me, node.view, height, hexadecimal(batch.digest), proof.certificate.signers)
-        out += (Observe(decided), Commit(height, batch, proof))
+        event = QuorumReached(replica.me, node.view, height, hexadecimal(batch.digest), proof.certificate.signers)
+        out += (Observe(event), Commit(height, batch, proof))
 
     # ---- epochs ----------------------------------------------------------------------------------
 
     def end_epoch(self, now: Micros, out: list[Effect]) -> None:
-        """Continue with the members that the executed decision has seated.
+        """Start the epoch of the members that the executed decision has appointed.
 
         Proposals of the old members above that height are dropped, and their entries return to the mempool.
         """
         replica = self._replica
-        ended, replica.committee = replica.committee.epoch, replica.committee_now()
+        ended_epoch, replica.committee = replica.committee.epoch, replica.committee_now()
         self.final = None
         root = replica.tree.root
-        self.begin_epoch(root.height, root.view, root.name, ended)
+        self.begin_epoch(root.height, root.view, root.name, ended_epoch)
         replica.enter(now, replica.high.view + 1, None, out)
 
-    def begin_epoch(self, height: Height, view: int, node: Digest, ended: int) -> None:
-        """Start the new members' epoch from this decided node of the epoch `ended`."""
+    def begin_epoch(self, height: Height, view: int, node: Digest, ended_epoch: int) -> None:
+        """Start the new members' epoch from this decided node of the epoch `ended_epoch`."""
         replica = self._replica
-        first = view + EPOCH_STRIDE * (replica.committee.epoch - ended)
-        replica.beginning = replica.high = beginning_of(replica.committee.epoch, first, node)
-        replica.tree.begin(Branch(node, height, first, None, None))
+        root_view = view + EPOCH_STRIDE * (replica.committee.epoch - ended_epoch)
+        replica.beginning = replica.high = beginning_of(replica.committee.epoch, root_view, node)
+        replica.tree.begin(Branch(node, height, root_view, None, None))

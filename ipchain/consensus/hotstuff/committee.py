@@ -1,8 +1,8 @@
-"""The replicas as HotStuff counts them: seats, quorums, and who leads which view.
+"""HotStuff's members: seat numbers, quorum sizes and the leader of each view.
 
-One office leads a window of views. With a new leader in every view and votes that only the next one collects, one
-silent member among four breaks every chain of three views, and nothing ever gets final; here a leader
-has room for whole chains, and collects the votes for its own proposals.
+One office leads a window of views. If the leader changed in every view and only the next leader collected the votes,
+one silent member in four would break every chain of three views, and nothing would become final. With a window, a
+leader has room for whole chains, and collects the votes for its own proposals.
 Source: HotStuff paper, section 3 (n = 3f + 1) and 4.4 (leaders); quorum sizes from `consensus/quorum.py`, so that they
 also hold where the number of members is not 3f + 1.
 
@@ -20,7 +20,8 @@ from ipchain.names import Digest, OfficeId
 class Committee:
     """The members of an epoch. Views begin with 1; `first_leader` leads the first window, if it is a member.
 
-    `chain` is how many certified nodes make one final. `everyone` are the members and those who only read.
+    `chain` is the number of certified nodes that make one final. `everyone` holds the members and the observers.
+    `weak` is the smallest number of members that includes an honest one.
     """
 
     __slots__ = (
@@ -45,7 +46,7 @@ class Committee:
         self.name: Digest = committee_name(membership, chain)
 
     def leader_of(self, view: int) -> OfficeId:
-        """The office that leads a view; every member's turn comes."""
+        """Return the leader of a view. The windows rotate through all members."""
         return self.offices[(self.first_seat + (view - 1) // self.window) % self.size]
 
     def last_of_window(self, view: int) -> int:

@@ -75,7 +75,7 @@ class HotStuffCore:
             Vote: self._voting.collector.absorbs,
             Status: self._catch_up.absorbs,
         }
-        """They see a message first, and return True if it needs no handler and has no effects."""
+        """Fast-path handlers. They run first, and return True if a message needs nothing more and has no effects."""
         self._handlers: dict[type, Callable[..., None]] = {
             Proposal: self._voting.on_proposal,
             Vote: self._voting.on_vote,
@@ -135,9 +135,9 @@ class HotStuffCore:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = now
-        again = bool(replica.seat.recovered) or replica.executed > 0
-        replica.trace_leader("restart" if again else "start", out)
-        if again:
+        is_restart = bool(replica.seat.recovered) or replica.executed > 0
+        replica.trace_leader("restart" if is_restart else "start", out)
+        if is_restart:
             replica.safety.trace_again(out)
             self._pacemaker.remember_own(now, out)
             self._pacemaker.resend(out)
@@ -187,8 +187,8 @@ class HotStuffCore:
         """Handle a certificate without a proposal: the last of a chain, or one sent for catch-up."""
         replica = self._replica
         if not self._chaining.learn(now, message, out):
-            other = message.epoch != replica.committee.epoch
-            replica.refuse(sender, message, refusals.OTHER_EPOCH if other else refusals.BAD_CERTIFICATE, out)
+            is_other_epoch = message.epoch != replica.committee.epoch
+            replica.refuse(sender, message, refusals.OTHER_EPOCH if is_other_epoch else refusals.BAD_CERTIFICATE, out)
         elif lacks_nodes(replica):
             replica.wants_help_of = sender
 
@@ -198,8 +198,8 @@ class HotStuffCore:
         """Handle a timeout certificate without a proposal."""
         replica = self._replica
         if message.view >= replica.view and not self._pacemaker.learn(now, message, out):
-            other = message.epoch != replica.committee.epoch
-            replica.refuse(sender, message, refusals.OTHER_EPOCH if other else refusals.BAD_CERTIFICATE, out)
+            is_other_epoch = message.epoch != replica.committee.epoch
+            replica.refuse(sender, message, refusals.OTHER_EPOCH if is_other_epoch else refusals.BAD_CERTIFICATE, out)
 
     # ---- after an input --------------------------------------------------------------------------
 
@@ -218,7 +218,7 @@ class HotStuffCore:
         return True
 
     def _settle(self, now: Micros, out: list[Effect]) -> None:
-        """Do everything that the last input has made possible."""
+        """Commit, propose, fetch and set timers, as far as the last input allows."""
         replica, chaining, catch_up = self._replica, self._chaining, self._catch_up
         if catch_up.early:
             catch_up.commit_ready(now, out)
@@ -234,14 +234,14 @@ class HotStuffCore:
             member, replica.wants_help_of = replica.wants_help_of, None
             if catch_up.asked is None and lacks_nodes(replica):
                 catch_up.fetch(now, member, out)
-        goes_on = may_propose or chaining.final is not None or (catch_up.early and catch_up.has_more)
-        if goes_on:
+        has_more_work = may_propose or chaining.final is not None or (catch_up.early and catch_up.has_more)
+        if has_more_work:
             out.append(SetTimer(timing.GO_ON, 0))  # as soon as the office has executed this input's decision
         if catch_up.asked is not None:
             catch_up.on_progress(now, out)
         if not self._view_timer_runs or replica.safety.gave_up >= replica.view:
             self._watch_progress(now, out)
-        self._voting.collector.leader_waits = replica.leads and not goes_on and self._waits_for_votes()
+        self._voting.collector.leader_waits = replica.leads and not has_more_work and self._waits_for_votes()
 
     def _waits_for_votes(self) -> bool:
         """True if this view's proposal lacks votes, and no timeout, catch-up or renewed key needs a further step."""
@@ -287,15 +287,15 @@ class HotStuffCore:
         replica = self._replica
         if self._pacemaker.has_given_up or not self._has_pending_work:
             return
-        base = replica.progress_at
+        waiting_since = replica.progress_at
         oldest = replica.seat.pending.oldest_since()
         if replica.tree.loaded == 0 and oldest is not None:
             # The leader may pause between two proposals with entries.
             pause_ends = 0 if replica.loaded_at is None else replica.loaded_at + replica.settings.block_interval_us
-            base = max(base, oldest, min(pause_ends, now))
+            waiting_since = max(waiting_since, oldest, min(pause_ends, now))
         wait_us = timing.progress_timeout_us(replica.failures, replica.settings)
-        asked = self._asked_at is not None and self._asked_at >= base
-        step, next_check_us = next_step(now - base, wait_us, asked=asked)
+        has_asked = self._asked_at is not None and self._asked_at >= waiting_since
+        step, next_check_us = next_step(now - waiting_since, wait_us, asked=has_asked)
         if step is TimeoutStep.GIVE_UP:
             self._pacemaker.give_up(now, replica.committee.last_of_window(replica.view), out)
             return

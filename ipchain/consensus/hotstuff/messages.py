@@ -18,7 +18,7 @@ from ipchain.ledger.cached_field import cached_field
 from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
-"""No view or height of a run is larger."""
+"""The upper bound of views and heights."""
 
 MOST_MEMBERS: Final = 1024
 
@@ -45,7 +45,7 @@ class Node(Struct, frozen=True, array_like=True, dict=True, tag=180):
 
     @cached_field
     def is_well_formed(self) -> bool:
-        """True if a leader can have proposed it. Otherwise it may not even have a name."""
+        """True if all fields are in range. Otherwise the node may not be encodable, and so has no digest."""
         return (
             0 <= self.epoch <= LARGEST
             and 1 <= self.height <= LARGEST
@@ -115,7 +115,7 @@ class Proposal(Struct, frozen=True, array_like=True, gc=False, tag=170):
 
     @property
     def entry_certificate(self) -> TimeoutCertificate | None:
-        """The TC by which the view was entered, if it was one."""
+        """The TC by which the view was entered; None if it was entered by a QC."""
         return self.timeouts[0] if self.timeouts else None
 
 
@@ -129,7 +129,7 @@ class Vote(Struct, frozen=True, array_like=True, gc=False, tag=171):
 
 
 class Timeout(Struct, frozen=True, array_like=True, gc=False, tag=172):
-    """The sender votes in no view up to this one any more; `high` is the highest certificate it knows."""
+    """The sender's promise to vote in no more views up to this one. `high` is its highest certificate."""
 
     epoch: Count
     view: Count
@@ -166,4 +166,4 @@ class Decided(Struct, frozen=True, array_like=True, gc=False, tag=175):
 
 
 HotStuffMessage = Proposal | Vote | Timeout | QuorumCertificate | TimeoutCertificate | Status | CatchUp | Decided
-"""Everything one replica sends to another; hosts decode with it."""
+"""All messages of this protocol; hosts decode with it."""

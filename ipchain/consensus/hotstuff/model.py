@@ -64,29 +64,33 @@ MESSAGE_TABLE: Final = MessageTable(
     kinds={
         Proposal: MessageKind(
             "proposal", ("node", "view"), ("node", "height"), ("node", "batch"), _SIGNATURE,
-            lambda m, among: vote_statement(among.name, m.node.view, m.node.name),
-            lambda m: m.batch,
-            lambda m, batch: replace(m, node=replace(m.node, batch=batch.digest), batch=batch),
+            lambda message, members: vote_statement(members.name, message.node.view, message.node.name),
+            lambda message: message.batch,
+            lambda message, batch: replace(message, node=replace(message.node, batch=batch.digest), batch=batch),
         ),
         Vote: MessageKind(
-            "vote", _VIEW, (), _NODE, _SIGNATURE, lambda m, among: vote_statement(among.name, m.view, m.node)
+            "vote", _VIEW, (), _NODE, _SIGNATURE,
+            lambda message, members: vote_statement(members.name, message.view, message.node),
         ),
         Timeout: MessageKind(
-            "change", _VIEW, (), (), _SIGNATURE, lambda m, among: timeout_statement(among.name, m.view, m.high.view),
-            bare=lambda m: Timeout(m.epoch, m.view, beginning_of(m.epoch, 0, BEFORE_ALL), m.signature),
+            "change", _VIEW, (), (), _SIGNATURE,
+            lambda message, members: timeout_statement(members.name, message.view, message.high.view),
+            bare=lambda message: Timeout(
+                message.epoch, message.view, beginning_of(message.epoch, 0, BEFORE_ALL), message.signature
+            ),
         ),
         QuorumCertificate: MessageKind("certificate", _VIEW, (), _NODE),
         TimeoutCertificate: MessageKind("certificate", _VIEW),
         Decided: MessageKind(
-            "repair", (), ("height",), batch=lambda m: m.batch,
-            with_batch=lambda m, batch: Decided(m.height, batch, m.proof),
+            "repair", (), ("height",), batch=lambda message: message.batch,
+            with_batch=lambda message, batch: Decided(message.height, batch, message.proof),
         ),
     },
     questions={VOTE: Question((1, 2), "double-vote"), TIMEOUT: Question((1, 2), "double-vote")},
     members_digest=lambda settings, members: committee_name(members, RULES[settings.variant].chain),
     # Claim no certificate, like a new replica.
-    campaign=lambda status, _me, among: Timeout(
-        among.epoch, status.round, beginning_of(among.epoch, 0, BEFORE_ALL), Signature(bytes(64))
+    campaign=lambda status, _me, members: Timeout(
+        members.epoch, status.round, beginning_of(members.epoch, 0, BEFORE_ALL), Signature(bytes(64))
     ),
     leader_timeout_us=lambda settings: settings.pacemaker_timeout_us,
 )  # fmt: skip

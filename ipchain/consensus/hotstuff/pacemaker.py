@@ -23,9 +23,9 @@ from ipchain.trace import Contradicted
 
 
 class Pacemaker:
-    """The latest TIMEOUT of every member, by seat, and what they lead to.
+    """Collects the latest TIMEOUT of every member, by seat, and builds timeout certificates.
 
-    `unannounced` is True while others do not know the certificate that this office made to lead the current view.
+    `unannounced` is True until this office has sent the certificate with which it leads the current view.
     """
 
     __slots__ = ("_chaining", "_heard", "_latest", "_repeats", "_replica", "resend_timer_runs", "unannounced")
@@ -91,7 +91,7 @@ class Pacemaker:
             out.append(Send(to, timeout))
 
     def remember_own(self, now: Micros, out: list[Effect]) -> None:
-        """After a restart: one's own TIMEOUT counts again."""
+        """After a restart, count this office's own TIMEOUT again."""
         replica = self._replica
         timeout, seat = replica.safety.timeout, replica.committee.seat_of.get(replica.me)
         if timeout is not None and seat is not None and timeout.epoch == replica.committee.epoch:
@@ -120,63 +120,67 @@ class Pacemaker:
             else:
                 out.append(Send(sender, Status(replica.view, replica.high.view, replica.executed, asks=False)))
             return
-        held = self._latest.get(seat)
-        if held is not None and (held.view > view or held == message):
+        previous = self._latest.get(seat)
+        if previous is not None and (previous.view > view or previous == message):
             return
         statement = timeout_statement(committee.name, view, message.high.view)
         if not replica.verifier.verify(sender, PURPOSE, statement, message.signature):
             replica.refuse(sender, message, refusals.BAD_SIGNATURE, out)
             return
-        if held is not None and held.view == view:
-            if held.high.view != message.high.view:
-                known = str(held.high.view), str(message.high.view)
-                out.append(Observe(Contradicted(replica.me, sender, TIMEOUT, view, 0, *known)))
+        if previous is not None and previous.view == view:
+            if previous.high.view != message.high.view:
+                high_views = str(previous.high.view), str(message.high.view)
+                out.append(Observe(Contradicted(replica.me, sender, TIMEOUT, view, 0, *high_views)))
             return
-        # A certificate no higher than ours is not looked at: only its view counts, and that is signed.
+        # A certificate no higher than ours is not verified: only its view counts, and that is signed.
         if not self._chaining.learn(now, message.high, out):
             replica.refuse(sender, message, refusals.BAD_CERTIFICATE, out)
             return
         self._heard[seat] = view
         self._keep(now, seat, message, out)
-        join = self._view_to_join()
-        if join is not None:
-            self.give_up(now, join, out)
+        view_to_join = self._view_to_join()
+        if view_to_join is not None:
+            self.give_up(now, view_to_join, out)
 
     def _view_to_join(self) -> int | None:
-        """The view to give up because f + 1 others did: one of them is honest. The smallest of the f + 1 highest."""
+        """Return the smallest of the f + 1 highest views that others have timed out, or None.
+
+        One of those members is honest, so this office may join them.
+        """
         replica = self._replica
-        own = replica.committee.seat_of.get(replica.me)
+        own_seat = replica.committee.seat_of.get(replica.me)
         floor = max(replica.view - 1, replica.safety.gave_up)
-        above = sorted(
-            (one.view for seat, one in self._latest.items() if seat != own and one.view > floor), reverse=True
+        later_views = sorted(
+            (timeout.view for seat, timeout in self._latest.items() if seat != own_seat and timeout.view > floor),
+            reverse=True,
         )
         weak = replica.committee.weak
-        return above[weak - 1] if len(above) >= weak else None
+        return later_views[weak - 1] if len(later_views) >= weak else None
 
     def _keep(self, now: Micros, seat: int, timeout: Timeout, out: list[Effect]) -> None:
         """Count a valid TIMEOUT, and enter the next view when a quorum gave up the same one."""
         replica = self._replica
         committee = replica.committee
         self._latest[seat] = timeout
-        equal = [held for held in sorted(self._latest) if self._latest[held].view == timeout.view]
-        if len(equal) < committee.quorum or timeout.view < replica.view:
+        voters = [voter for voter in sorted(self._latest) if self._latest[voter].view == timeout.view]
+        if len(voters) < committee.quorum or timeout.view < replica.view:
             return
-        said = [self._latest[held] for held in equal]
-        highest = max(one.high.view for one in said)
-        high = next((one.high for one in said if one.high.view == highest and self._may_pass_on(one.high)), None)
+        votes = [self._latest[voter] for voter in voters]
+        highest = max(vote.high.view for vote in votes)
+        high = next((vote.high for vote in votes if vote.high.view == highest and self._may_pass_on(vote.high)), None)
         if high is None:
-            # Only liars name this view. Without their timeouts there is no quorum yet.
-            for held in equal:
-                if self._latest[held].high.view == highest:
-                    replica.refuse(committee.offices[held], self._latest.pop(held), refusals.BAD_CERTIFICATE, out)
+            # Only Byzantine members claim this view. Without their timeouts there is no quorum yet.
+            for voter in voters:
+                if self._latest[voter].high.view == highest:
+                    replica.refuse(committee.offices[voter], self._latest.pop(voter), refusals.BAD_CERTIFICATE, out)
             return
         certificate = TimeoutCertificate(
             committee.epoch,
             timeout.view,
             high,
-            tuple(committee.offices[held] for held in equal),
-            tuple(one.high.view for one in said),
-            tuple(one.signature for one in said),
+            tuple(committee.offices[voter] for voter in voters),
+            tuple(vote.high.view for vote in votes),
+            tuple(vote.signature for vote in votes),
         )
         replica.enter(now, timeout.view + 1, certificate, out)
         self.unannounced = replica.leads
@@ -185,7 +189,10 @@ class Pacemaker:
             self._chaining.learn(now, high, out)
 
     def _may_pass_on(self, high: QuorumCertificate) -> bool:
-        """A certificate no higher than ours was not verified on arrival, but a peer that is behind will verify it."""
+        """Return whether the certificate is valid, and so may be forwarded.
+
+        One no higher than ours was not verified on arrival, but a peer that is behind will verify it.
+        """
         return high == self._replica.high or self._replica.holds(high)
 
     # ---- certificates ----------------------------------------------------------------------------

@@ -23,7 +23,7 @@ from ipchain.names import Digest
 
 
 class Accepted(Struct, frozen=True, array_like=True, gc=False, tag=184):
-    """This node is the only one this office votes for in its view. `locked` is the node it was locked on by then."""
+    """The record of this office's only vote in the proposal's view. `locked` is the node it was then locked on."""
 
     committee: Digest
     proposal: Proposal
@@ -57,7 +57,7 @@ def leaving_term(view: int) -> int:
 
 
 def promise_of(record: Record) -> Promise[int] | None:
-    """What a record binds its office to, for the safety kernel; None where it is none of these."""
+    """Return what the record commits its office to, for the safety kernel; None for any other type of record."""
     if type(record) is Accepted:
         node = record.proposal.node
         return _promise_of_vote(record.committee, node.view, node.name)

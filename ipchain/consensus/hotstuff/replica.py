@@ -105,12 +105,12 @@ class Replica:
         """
         history = self.seat.history
         proof = history.decision(history.height)[1] if history.height else None
-        is_proven = isinstance(proof, CommitProof) and any(one.name == node for one in proof.nodes)
+        is_proven = isinstance(proof, CommitProof) and any(proof_node.name == node for proof_node in proof.nodes)
         return self.verifier.about(history.height if is_proven else self.executed + 1)
 
     def enter(self, now: Micros, view: int, entry_certificate: TimeoutCertificate | None, out: list[Effect]) -> None:
         """Enter this view after a QC or TC for the previous one."""
-        before, led = self.view, self.leads
+        previous_view, was_leader = self.view, self.leads
         self.view = view
         self.entry_certificate = entry_certificate
         self.progress_at = now
@@ -119,10 +119,10 @@ class Replica:
         leader = self.committee.leader_of(view)
         if leader != self.leader:
             self.leader, self.leads = leader, leader == self.me
-            why = "given up" if entry_certificate else TURN_OVER
-            if led:
-                out.append(Observe(SteppedDown(self.me, before, why)))
-            self.trace_leader(why, out)
+            reason = "given up" if entry_certificate else TURN_OVER
+            if was_leader:
+                out.append(Observe(SteppedDown(self.me, previous_view, reason)))
+            self.trace_leader(reason, out)
 
     def _failed_leaders(self, view: int) -> int:
         """The number of leaders between the last decision and this view.
@@ -141,9 +141,9 @@ class Replica:
         self.leader = self.committee.leader_of(view)
         self.leads = self.leader == self.me
 
-    def trace_leader(self, why: str, out: list[Effect]) -> None:
+    def trace_leader(self, reason: str, out: list[Effect]) -> None:
         """Record the current leader in the trace."""
-        out.append(Observe(RoundEntered(self.me, self.view, self.leader, why)))
+        out.append(Observe(RoundEntered(self.me, self.view, self.leader, reason)))
         if self.leads:
             out.append(Observe(LeaderChosen(self.me, self.view)))
 

@@ -18,7 +18,7 @@ from ipchain.consensus.hotstuff.two_chain import TwoChain
 
 
 class Rules(Protocol):
-    """One variant. Pure: the same branch gives the same answer. `chain` is how many certified nodes make one final."""
+    """The rules of one variant, as pure functions. `chain` is the number of certified nodes that make one final."""
 
     chain: int
 

@@ -42,7 +42,7 @@ class SafetyRecord:
         return view > self.voted_view and view > self.gave_up
 
     def raise_lock(self, view: int, node: Digest) -> None:
-        """A later node is locked."""
+        """Move the lock to this node, if its view is later than the lock's."""
         if view > self.lock.view:
             self.lock = Lock(view, node)
 
@@ -52,7 +52,7 @@ class SafetyRecord:
         return Vote(committee.epoch, view, node, signature)
 
     def bind(self, committee: Committee, proposal: Proposal, out: list[Effect]) -> None:
-        """Vote for this node and no other in its view: durable before everything later in `out`."""
+        """Persist the vote for this node, the only one in its view, before any later effect in `out`."""
         node = proposal.node
         self._kernel.persist(Accepted(committee.name, proposal, self.lock.view, self.lock.node), out)
         self._kernel.require_durable(voting_term(node.view), VOTE, WHOLE_TERM)
@@ -67,7 +67,7 @@ class SafetyRecord:
         entry_certificate: TimeoutCertificate | None,
         out: list[Effect],
     ) -> Timeout:
-        """Vote in no view up to this one any more. `entry_certificate` led into the current one."""
+        """Sign and persist a TIMEOUT for all views up to this one. `entry_certificate` started the current view."""
         term = leaving_term(view)
         statement = timeout_statement(committee.name, view, high.view)
         timeout = Timeout(committee.epoch, view, high, self._kernel.sign(term, TIMEOUT, WHOLE_TERM, statement))

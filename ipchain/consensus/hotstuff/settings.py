@@ -13,19 +13,21 @@ from ipchain.names import SECOND, Micros, OfficeId
 Variant = Literal["three-chain", "two-chain"]
 
 LEAST_WINDOW: Final = 4
-"""A leader needs a whole chain of its own, or with one silent member in four nothing might ever get final."""
+"""A leader needs enough views for a whole chain; otherwise one silent member in four could prevent finality."""
 
 
 @dataclass(frozen=True, slots=True)
 class HotStuffSettings:
     """Every replica of a consortium must be given the same settings.
 
-    `variant` says how many consecutive views make a node final: three (the paper) or two (Jolteon, DiemBFT v4).
-    `pacemaker_timeout_us` is how long a replica waits for progress in a view before it gives up its leader; it grows by
-    half with every failure, up to `pacemaker_timeout_cap_us`. `leader_window` is how many views one office leads.
-    `block_interval_us` is the minimum time between proposals with entries, 0 for none: empty ones that carry them on
-    follow at once. `block_size` is the most entries in one proposal; `status_interval_us` the mean time between two
-    STATUS messages. `first_leader` leads the first views; None means the first seat.
+    - `variant`: how many consecutive views make a node final: three (the paper) or two (Jolteon, DiemBFT v4).
+    - `pacemaker_timeout_us`: how long a replica waits for progress before it times out its leader. It grows by half
+      with every failure, up to `pacemaker_timeout_cap_us`.
+    - `leader_window`: the number of consecutive views that one office leads.
+    - `block_interval_us`: the minimum time between proposals with entries, 0 for none. Empty proposals follow at once.
+    - `block_size`: the maximum number of entries in one proposal.
+    - `status_interval_us`: the mean time between two STATUS messages.
+    - `first_leader`: the leader of the first views; None means the first member.
     """
 
     variant: Variant = "three-chain"

@@ -1,4 +1,4 @@
-"""The rules of the paper: certified, locked, final, one view after the other.
+"""The three-chain rules of the HotStuff paper: in successive views, a node is certified, locked and then final.
 
 Source: HotStuff paper, algorithm 1 (`safeNode`) and algorithm 4 (`update`).
 """
@@ -13,17 +13,17 @@ class ThreeChain:
     chain = 3
 
     def may_vote(self, branch: Branch, proposal: Proposal, lock: Lock) -> bool:
-        """Its certificate is later than the lock (liveness), or it extends the locked node (safety)."""
+        """Allow a vote if the QC is later than the lock (liveness), or the node extends the lock (safety)."""
         return proposal.justify.view > lock.view or branch.extends(lock)
 
     def locked_by(self, certified: Branch) -> Branch | None:
-        """The parent: it is certified, and so is a child of it."""
+        """Return the parent: both it and a child of it are now certified."""
         return certified.parent
 
     def final_by(self, certified: Branch) -> Branch | None:
-        """The grandparent, when no view lies between the three."""
-        middle = certified.parent
-        first = middle.parent if middle else None
-        if middle and first and certified.view == middle.view + 1 == first.view + 2:
-            return first
+        """Return the grandparent if the three nodes have consecutive views, else None."""
+        parent = certified.parent
+        grandparent = parent.parent if parent else None
+        if parent and grandparent and certified.view == parent.view + 1 == grandparent.view + 2:
+            return grandparent
         return None

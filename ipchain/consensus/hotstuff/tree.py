@@ -1,10 +1,10 @@
-"""The tree of proposals above the last decided node, and the few questions the rules ask about it.
+"""The tree of proposals above the last decided node, and the queries that the voting rules need.
 
 Source: HotStuff paper, section 4.2 (branches), and algorithm 4 for what a node's `justify` links to: a parent is always
 the node that the child's certificate names, so every inner node of a branch is certified.
-Bounded: one node for each view since the last decision, and those a certificate asks for; `MOST_ORPHANS` besides.
+Bounded: one node for each view since the last decision, those that a certificate refers to, and `MOST_ORPHANS` orphans.
 
-Not here: whether a proposal may join the tree (`acceptance`), what follows when it did (`chaining`).
+Not here: the validation of proposals (`acceptance`), and the effects of adding one (`chaining`).
 """
 
 from typing import Final
@@ -16,7 +16,7 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Height, OfficeId
 
 MOST_ORPHANS: Final = 64
-"""Proposals kept until their parent is here; the oldest go first."""
+"""The maximum number of proposals that wait for their parent; the oldest are dropped first."""
 
 
 class Lock(Struct, frozen=True, gc=False):
@@ -40,30 +40,30 @@ class Branch(Struct, eq=False):
     certificate: QuorumCertificate | None = None
 
     def extends(self, lock: Lock) -> bool:
-        """True when the locked node lies on this branch. One below the root does: it is decided."""
-        place: Branch | None = self
-        while place is not None and place.view > lock.view:
-            place = place.parent
-        return place is None or place.name == lock.node
+        """Return whether the locked node is on this branch. A node below the root is decided, and so counts."""
+        ancestor: Branch | None = self
+        while ancestor is not None and ancestor.view > lock.view:
+            ancestor = ancestor.parent
+        return ancestor is None or ancestor.name == lock.node
 
     def proposals(self) -> list[Proposal]:
-        """What lies between the root and here, this node included, parents first."""
-        found: list[Proposal] = []
-        place: Branch | None = self
-        while place is not None and place.proposal is not None:
-            found.append(place.proposal)
-            place = place.parent
-        return found[::-1]
+        """Return the proposals after the root up to and including this node, parents first."""
+        proposals: list[Proposal] = []
+        ancestor: Branch | None = self
+        while ancestor is not None and ancestor.proposal is not None:
+            proposals.append(ancestor.proposal)
+            ancestor = ancestor.parent
+        return proposals[::-1]
 
     def undecided(self) -> tuple[Batch, tuple[Node, ...]]:
-        """The batch that this branch would decide next, and the nodes from it to here."""
+        """Return the batch that this branch would decide next, and the nodes from that batch's node to this one."""
         assert self.proposal is not None, "the root is decided"
-        first, nodes, place = self.proposal, [self.proposal.node], self.parent
-        while place is not None and place.proposal is not None:
-            first, place = place.proposal, place.parent
-            nodes.append(first.node)
+        oldest, nodes, ancestor = self.proposal, [self.proposal.node], self.parent
+        while ancestor is not None and ancestor.proposal is not None:
+            oldest, ancestor = ancestor.proposal, ancestor.parent
+            nodes.append(oldest.node)
         nodes.reverse()
-        return first.batch, tuple(nodes)
+        return oldest.batch, tuple(nodes)
 
 
 class Tree:
@@ -80,7 +80,7 @@ class Tree:
         self.begin(root)
 
     def begin(self, root: Branch) -> None:
-        """Start anew with nothing but a root."""
+        """Drop all nodes and start again from this root."""
         self.root = root
         self.nodes: dict[Digest, Branch] = {root.name: root}
         self.loaded = 0
@@ -89,7 +89,7 @@ class Tree:
         """The newest node, while the tree is a single branch; None while it has a fork."""
 
     def in_view(self, view: int) -> Branch | None:
-        """The newest node that was proposed in this view, if any is here."""
+        """Return the newest stored node of this view, or None."""
         if self._tip is not None and self._tip.view < view:
             return None  # views ascend along a branch
         return next((branch for branch in reversed(self.nodes.values()) if branch.view == view), None)
@@ -105,7 +105,7 @@ class Tree:
         return branch
 
     def move_root(self, node: Node) -> None:
-        """This node is decided now: only what descends from it stays."""
+        """Make this decided node the root, and drop all nodes that do not descend from it."""
         root = self.nodes.get(node.name) or Branch(node.name, node.height, node.view, None, None)
         if self._tip is not None and root.parent is self.root and root.proposal is not None:
             del self.nodes[self.root.name]
@@ -115,13 +115,15 @@ class Tree:
             self._keep_descendants(root)
         root.parent = root.proposal = None
         self.root = root
-        if self.orphans:  # those that come too late: their height is decided
-            self.orphans = {name: one for name, one in self.orphans.items() if one[1].node.height > node.height}
+        if self.orphans:  # drop those whose height is now decided
+            self.orphans = {
+                name: orphan for name, orphan in self.orphans.items() if orphan[1].node.height > node.height
+            }
 
     def _keep_descendants(self, root: Branch) -> None:
-        before = self.nodes.values()
+        old_nodes = self.nodes.values()
         self.nodes, self._tip, self.loaded = {root.name: root}, root, 0
-        for branch in before:
+        for branch in old_nodes:
             if branch.parent is not None and branch.parent.name in self.nodes and branch is not root:
                 self.nodes[branch.name] = branch
                 self._tip = branch if branch.parent is self._tip else None
@@ -130,7 +132,7 @@ class Tree:
     # ---- proposals whose parent is not here ------------------------------------------------------
 
     def wait(self, sender: OfficeId, proposal: Proposal) -> None:
-        """Keep a proposal until its parent is here."""
+        """Buffer a proposal until its parent arrives."""
         self.orphans[proposal.node.name] = (sender, proposal)
         if len(self.orphans) > MOST_ORPHANS:
             del self.orphans[next(iter(self.orphans))]
@@ -141,7 +143,7 @@ class Tree:
 
     def claim(self, parent: Digest) -> list[tuple[OfficeId, Proposal]]:
         """Remove and return the orphans that waited for this node, each with its sender."""
-        return [self.orphans.pop(name) for name, (_, one) in [*self.orphans.items()] if one.node.parent == parent]
+        return [self.orphans.pop(name) for name, (_, orphan) in [*self.orphans.items()] if orphan.node.parent == parent]
 
     def __len__(self) -> int:
         return len(self.nodes) + len(self.orphans)

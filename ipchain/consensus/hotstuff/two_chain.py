@@ -1,4 +1,4 @@
-"""The rules of DiemBFT v4 and Jolteon: certified, final; one view fewer, bought with stricter votes after a timeout.
+"""The two-chain rules of DiemBFT v4 and Jolteon: finality one view sooner, with stricter voting after a timeout.
 
 Source: Jolteon and Ditto (arXiv 2106.10362), figure 2; Diem's safety rules for the two-chain.
 """
@@ -13,19 +13,19 @@ class TwoChain:
     chain = 2
 
     def may_vote(self, branch: Branch, proposal: Proposal, lock: Lock) -> bool:
-        """Its certificate is of the view before, or the highest that a quorum knew when it gave up the view before."""
+        """Allow a vote if the proposal's QC is of the previous view, or no older than the highest in that view's TC."""
         view, justify, timeouts = branch.view, proposal.justify, proposal.entry_certificate
         if view == justify.view + 1:
             return True
         return timeouts is not None and view == timeouts.view + 1 and justify.view >= timeouts.high.view
 
     def locked_by(self, certified: Branch) -> Branch | None:
-        """The node itself. No vote asks for this lock: TIMEOUT shows a certificate at least as high instead."""
+        """Return the node itself. `may_vote` ignores this lock: a TIMEOUT carries a certificate at least as high."""
         return certified
 
     def final_by(self, certified: Branch) -> Branch | None:
-        """The parent, when no view lies between the two."""
-        first = certified.parent
-        if first and certified.view == first.view + 1:
-            return first
+        """Return the parent if the two nodes have consecutive views, else None."""
+        parent = certified.parent
+        if parent and certified.view == parent.view + 1:
+            return parent
         return None

@@ -1,11 +1,11 @@
-"""The votes for one's own proposal, counted once and checked at the quorum.
+"""Counts the votes for the leader's own proposal, and verifies them once they reach a quorum.
 
 Source: HotStuff paper, algorithm 4 (`onReceiveVote`).
 Counting is the hottest path of a leader: all but one of the votes for a proposal change nothing. So a vote is stored by
-seat, and signatures are looked at when the counter reaches the quorum, all over one statement.
+seat, and the signatures, all over one statement, are verified only when the counter reaches the quorum.
 Bounded: one vote of each member for one proposal.
 
-Not here: what a certificate leads to (`chaining`).
+Not here: the effects of a certificate (`chaining`).
 """
 
 from itertools import compress
@@ -35,17 +35,17 @@ class VoteCollector:
         self.leader_waits = False
         """Set by `core` while the leader can only wait for votes. Then late votes and new entries need no step."""
 
-    def open(self, committee: Committee, own_seat: int, own: Vote) -> None:
-        """Begin to collect votes for a proposal that just left."""
+    def open(self, committee: Committee, own_seat: int, own_vote: Vote) -> None:
+        """Start collecting votes for a proposal that has just been sent."""
         self._committee = committee
-        self.view, self.node = own.view, own.node
+        self.view, self.node = own_vote.view, own_vote.node
         self.quorum = committee.quorum
         self.votes = [None] * committee.size
-        self.votes[own_seat] = own
+        self.votes[own_seat] = own_vote
         self.count = 1
 
     def close(self) -> None:
-        """The certificate is made, or the view is over: later votes change nothing."""
+        """Stop collecting, because the certificate is built or the view is over. Later votes change nothing."""
         self.quorum = 0
         self.leader_waits = False
 
@@ -63,14 +63,14 @@ class VoteCollector:
         by_seat = [vote if vote is not None and vote.node == node else None for vote in self.votes]
         signers = tuple(compress(committee.offices, by_seat))
         signatures = tuple(vote.signature for vote in filter(None, by_seat))
-        wrong = verifier.forged(PURPOSE, statement, signers, signatures)
-        if not wrong:
+        forged_indices = verifier.forged(PURPOSE, statement, signers, signatures)
+        if not forged_indices:
             return QuorumCertificate(committee.epoch, self.view, self.node, signers, signatures), ()
-        liars = tuple(signers[place] for place in wrong)
-        for office in liars:
+        invalid_signers = tuple(signers[index] for index in forged_indices)
+        for office in invalid_signers:
             self.votes[committee.seat_of[office]] = Vote(committee.epoch, self.view, INVALID_NODE, Signature(b""))
-        self.count -= len(liars)
-        return None, liars
+        self.count -= len(invalid_signers)
+        return None, invalid_signers
 
     def absorbs(self, sender: OfficeId, vote: Vote) -> bool:
         """Count a vote below the quorum, or ignore a late one. Returns False for all others.

@@ -42,7 +42,7 @@ class Voting:
     # ---- the leader ------------------------------------------------------------------------------
 
     def propose(self, now: Micros, out: list[Effect]) -> bool:
-        """Add a node to the highest certified one, if this office leads and there is a reason. True when it did."""
+        """Extend the highest certified node, if this office leads and entries are uncommitted. True if it proposed."""
         replica = self._replica
         if not (replica.leads and replica.safety.is_free(replica.view)):
             return False
@@ -69,23 +69,23 @@ class Voting:
         return True
 
     def _collect(self, now: Micros, proposal: Proposal, out: list[Effect]) -> None:
-        """Open the ballot with one's own vote."""
+        """Start collecting votes for the proposal, beginning with this office's own."""
         replica = self._replica
         self._pacemaker.unannounced = False
         node = proposal.node
-        own = Vote(node.epoch, node.view, node.name, proposal.signature)
-        self.collector.open(replica.committee, replica.committee.seat_of[replica.me], own)
+        own_vote = Vote(node.epoch, node.view, node.name, proposal.signature)
+        self.collector.open(replica.committee, replica.committee.seat_of[replica.me], own_vote)
         self.unannounced = False
         self._count(now, out)
 
     def _entries(self, now: Micros, parent: Branch, chain: list[Proposal], out: list[Effect]) -> Batch | None:
-        """The next entries, if any wait and the pause since the last ones is over."""
+        """Take the next batch from the mempool; None if no entry waits or the block interval is not over."""
         replica = self._replica
         pending, settings = replica.seat.pending, replica.settings
         if pending.oldest_since() is None:
             return None
-        anew = self._handed_out != parent.name
-        if anew:
+        is_new_branch = self._handed_out != parent.name
+        if is_new_branch:
             # The branch has changed: entries of the abandoned one become available, those of the new one do not.
             pending.take_back()
             self._handed_out = parent.name
@@ -93,7 +93,7 @@ class Voting:
                 pending.hand_out(self._chaining.unexecuted)
         for proposal in chain:
             # An entry may reach the mempool after the proposal that contains it.
-            if anew or proposal.batch.proposer != replica.me:
+            if is_new_branch or proposal.batch.proposer != replica.me:
                 pending.hand_out(proposal.batch)
         if not self.pause.is_over(now, replica.loaded_at, settings.block_interval_us, out):
             return None
@@ -123,8 +123,8 @@ class Voting:
                 replica.refuse(sender, message, refusals.NOT_COLLECTED, out)
             return
         seat = replica.committee.seat_of[sender]
-        held = collector.votes[seat]
-        if held is None:
+        previous = collector.votes[seat]
+        if previous is None:
             collector.votes[seat] = message
             if not collector.is_open:
                 return
@@ -133,11 +133,11 @@ class Voting:
                 self._count(now, out)
             else:
                 replica.refuse(sender, message, refusals.NOT_COLLECTED, out)
-        elif held.node not in {message.node, b""}:
-            self._judge(sender, held, message, out)
+        elif previous.node not in {message.node, b""}:
+            self._judge(sender, previous, message, out)
 
     def _judge(self, sender: OfficeId, first: Vote, second: Vote, out: list[Effect]) -> None:
-        """Two votes of one member in one view: evidence, if it signed both."""
+        """Report two votes of one member in one view as equivocation, if both signatures are valid."""
         replica = self._replica
         for vote in (first, second):
             if not self._is_signed(sender, vote.view, vote.node, vote.signature):
@@ -146,14 +146,17 @@ class Voting:
         replica.accuse(sender, VOTE, first.view, first.node, second.node, out)
 
     def _count(self, now: Micros, out: list[Effect]) -> None:
-        """Make the certificate when enough votes are right."""
+        """Build and apply the certificate once a quorum of votes is valid."""
         replica, collector = self._replica, self.collector
         if collector.count < collector.quorum:
             return
         statement = vote_statement(replica.committee.name, collector.view, collector.node)
-        certificate, liars = collector.certificate(statement, replica.verifier)
+        certificate, invalid_signers = collector.certificate(statement, replica.verifier)
         if certificate is None:
-            out += (Observe(Rejected(replica.me, office, Vote.__name__, refusals.BAD_SIGNATURE)) for office in liars)
+            out += (
+                Observe(Rejected(replica.me, office, Vote.__name__, refusals.BAD_SIGNATURE))
+                for office in invalid_signers
+            )
         else:
             collector.close()
             self.unannounced = True
@@ -208,9 +211,9 @@ class Voting:
         leader = message.batch.proposer  # `proposal_refusal` has checked that
         if not self._is_signed(leader, node.view, node.name, message.signature):
             return refusals.BAD_SIGNATURE
-        other = replica.tree.in_view(node.view)
-        if other is not None and other.proposal is not None:
-            replica.accuse(leader, VOTE, node.view, other.name, node.name, out)
+        rival = replica.tree.in_view(node.view)
+        if rival is not None and rival.proposal is not None:
+            replica.accuse(leader, VOTE, node.view, rival.name, node.name, out)
             if replica.high.node != node.name and not replica.tree.is_awaited(node.name):
                 return refusals.SECOND_PROPOSAL
         if message.timeouts and not self._pacemaker.learn(now, message.timeouts[0], out):
@@ -240,7 +243,7 @@ class Voting:
         return False
 
     def _vote(self, branch: Branch, message: Proposal, out: list[Effect]) -> None:
-        """Vote once in a view, for what the rules allow."""
+        """Vote for the proposal if the rules allow it, at most once per view."""
         replica, safety = self._replica, self._replica.safety
         if (
             branch.view == replica.view
@@ -252,10 +255,10 @@ class Voting:
             out.append(Send(replica.leader, safety.sign_vote(replica.committee, branch.view, branch.name)))
 
     def vote_again(self, out: list[Effect]) -> None:
-        """The proposer does not have this office's vote: the same vote again, as long as it can count."""
+        """Resend this view's vote to the leader, as long as it can still count."""
         replica, safety = self._replica, self._replica.safety
-        counts = safety.voted_view == replica.view > safety.gave_up
-        if safety.voted_for is not None and counts and not replica.leads:
+        is_vote_current = safety.voted_view == replica.view > safety.gave_up
+        if safety.voted_for is not None and is_vote_current and not replica.leads:
             out.append(Send(replica.leader, safety.sign_vote(replica.committee, replica.view, safety.voted_for)))
 
     def propose_again(self, now: Micros, to: OfficeId | None, out: list[Effect]) -> None:
@@ -264,8 +267,8 @@ class Voting:
         Do not resend after a timeout: after a crash, that might be its first transmission.
         """
         replica, safety = self._replica, self._replica.safety
-        counts = safety.voted_view == replica.view > safety.gave_up
-        if safety.voted_for is None or not (replica.leads and counts):
+        is_vote_current = safety.voted_view == replica.view > safety.gave_up
+        if safety.voted_for is None or not (replica.leads and is_vote_current):
             return
         branch = replica.tree.nodes.get(safety.voted_for)
         if branch is None or branch.proposal is None:

@@ -15,18 +15,23 @@ from ipchain.names import OfficeId
 
 
 def hub_of(founders: Membership, settings: HubSettings) -> OfficeId:
-    """The office that orders everything."""
-    named = settings.first_leader
-    invariant(named is None or named in founders, "hub.is-a-member", hub=named, members=founders.offices)
-    return founders.offices[0] if named is None else named
+    """Return the hub, the office that orders all entries."""
+    configured_hub = settings.first_leader
+    invariant(
+        configured_hub is None or configured_hub in founders,
+        "hub.is-a-member",
+        hub=configured_hub,
+        members=founders.offices,
+    )
+    return founders.offices[0] if configured_hub is None else configured_hub
 
 
 def core_for(seat: CoreContext, settings: HubSettings) -> Core:
-    """The core of this office: the one that orders, or one that copies."""
+    """Build this office's core: the orderer if it is the hub, else a follower."""
     hub = hub_of(seat.roster.at(0), settings)
     return Orderer(seat, settings) if seat.me == hub else HubFollower(seat, settings, hub)
 
 
 def learner_core(seat: CoreContext) -> Core:
-    """The core of an office that has lost its safety records. It only copies, even if it was the hub."""
+    """Build the core of an office that has lost its safety records. It only follows, even if it was the hub."""
     return HubFollower(seat, HubSettings(), None)

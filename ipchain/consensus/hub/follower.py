@@ -48,15 +48,15 @@ class HubFollower:
 
     @property
     def status(self) -> CoreStatus:
-        """It follows the hub."""
+        """The current status: a follower of the hub, or a quarantined learner."""
         role = "follower" if self._hub else "quarantined"
         return CoreStatus(role, ROUND, self._hub, self._seat.history.height)
 
     def start(self, _now: Micros) -> Sequence[Effect]:
-        """Ask at once what was decided meanwhile."""
+        """Start, and request any decisions that this office has missed."""
         height = self._seat.history.height
-        why = "restart" if height or self._seat.recovered else "start"
-        out: list[Effect] = [Observe(RoundEntered(self._me, ROUND, self._hub, why))]
+        reason = "restart" if height or self._seat.recovered else "start"
+        out: list[Effect] = [Observe(RoundEntered(self._me, ROUND, self._hub, reason))]
         self._ask(height, out)
         return out
 
@@ -93,22 +93,22 @@ class HubFollower:
     # ---- decisions ------------------------------------------------------------------------------
 
     def _on_ordered(self, sender: OfficeId, message: Ordered) -> Sequence[Effect]:
-        height, held = message.seal.height, self._seat.history.height
+        height, committed = message.seal.height, self._seat.history.height
         reason = self._refusal(message)
         if reason:
             return refusals.refused(self._me, sender, message, reason)
-        if height <= held:
-            return self._on_held_already(message, held)
+        if height <= committed:
+            return self._on_held_already(message, committed)
         self._known = max(self._known, height)
-        if height > held + 2 * PAGE:
+        if height > committed + 2 * PAGE:
             out = list(refusals.refused(self._me, sender, message, refusals.NOT_WANTED))
         else:
             self._early[height] = message
             out = []
-        while (next_one := self._early.pop(held + 1, None)) is not None:
-            held += 1
-            out.append(Commit(held, next_one.batch, next_one.seal))
-        self._go_on(held, out)
+        while (decision := self._early.pop(committed + 1, None)) is not None:
+            committed += 1
+            out.append(Commit(committed, decision.batch, decision.seal))
+        self._go_on(committed, out)
         return out
 
     def _refusal(self, message: Ordered) -> str:
@@ -126,15 +126,15 @@ class HubFollower:
         # The digest does not cover the entries' signatures, so check them separately.
         return "" if self._seat.pending.acceptable(batch, seal.height) else refusals.UNACCEPTABLE
 
-    def _on_held_already(self, message: Ordered, held: Height) -> Sequence[Effect]:
+    def _on_held_already(self, message: Ordered, committed: Height) -> Sequence[Effect]:
         """Handle a decision for a known height: a duplicate, or an equivocation of the hub."""
         seal = message.seal
-        mine, _ = self._seat.history.decision(seal.height)
-        if mine.digest != seal.digest:
-            first, second = mine.digest.hex(), seal.digest.hex()
+        own_batch, _ = self._seat.history.decision(seal.height)
+        if own_batch.digest != seal.digest:
+            first, second = own_batch.digest.hex(), seal.digest.hex()
             return (Observe(Contradicted(self._me, seal.hub, "order", ROUND, seal.height, first, second)),)
         out: list[Effect] = []
-        self._go_on(held, out)
+        self._go_on(committed, out)
         return out
 
     def _on_standing(self, sender: OfficeId, message: Standing) -> Sequence[Effect]:
@@ -142,40 +142,40 @@ class HubFollower:
             return refusals.refused(self._me, sender, message, refusals.NOT_THE_HUB)
         if not 0 <= message.height <= LARGEST:
             return refusals.refused(self._me, sender, message, refusals.MALFORMED)
-        held = self._seat.history.height
+        committed = self._seat.history.height
         self._known = max(self._known, message.height)
         out: list[Effect] = []
-        if held < message.height:
+        if committed < message.height:
             # The hub is up, so ask it even if a request to another office is open.
             self._turn = 0
-            self._ask(held, out)
+            self._ask(committed, out)
         else:
-            self._go_on(held, out)
+            self._go_on(committed, out)
         return out
 
     # ---- what is missing ------------------------------------------------------------------------
 
-    def _go_on(self, held: Height, out: list[Effect]) -> None:
+    def _go_on(self, committed: Height, out: list[Effect]) -> None:
         """Request the next page, acknowledge, or set a timer to check the gap again."""
-        if 0 < self._asked_up_to <= held:
+        if 0 < self._asked_up_to <= committed:
             # A whole page came: there may be more.
-            self._ask(held, out)
-        elif self._hub and held >= self._known:
+            self._ask(committed, out)
+        elif self._hub and committed >= self._known:
             self._turn = 0
             # This follows the commits in the list, so it acknowledges durable blocks only.
-            out.append(Send(self._hub, Held(held)))
+            out.append(Send(self._hub, Held(committed)))
         elif not self._ask_timer_runs:
             self._ask_timer_runs = True
             out.append(SetTimer(ASK, self._settings.reminder_us // 4))
 
-    def _ask(self, held: Height, out: list[Effect]) -> None:
-        """Ask for a page; the hub first, and after every question without an answer the next office in turn."""
-        peers = self._seat.roster.at(held).peers_of(self._me)
+    def _ask(self, committed: Height, out: list[Effect]) -> None:
+        """Request a page of decisions: from the hub first, and from the next office after each unanswered request."""
+        peers = self._seat.roster.at(committed).peers_of(self._me)
         if not peers:
             return
-        first = peers.index(self._hub) if self._hub in peers else 0
-        member = peers[(first + self._turn) % len(peers)]
-        self._asked_up_to = held + PAGE
+        hub_index = peers.index(self._hub) if self._hub in peers else 0
+        member = peers[(hub_index + self._turn) % len(peers)]
+        self._asked_up_to = committed + PAGE
         self._ask_timer_runs = True
-        out.append(Send(member, Missed(held + 1)))
+        out.append(Send(member, Missed(committed + 1)))
         out.append(SetTimer(ASK, self._settings.reminder_us))

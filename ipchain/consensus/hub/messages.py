@@ -12,7 +12,7 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, OfficeId, Signature
 
 LARGEST: Final = 2**53
-"""No height of a run is larger."""
+"""The upper bound of heights."""
 
 HeightField = Annotated[int, Meta(ge=0, le=LARGEST)]
 

@@ -18,9 +18,9 @@ MESSAGE_TABLE: Final = MessageTable(
     kinds={
         Ordered: MessageKind(
             "proposal", (), ("seal", "height"), ("seal", "digest"), ("seal", "signature"),
-            lambda m, _: statement(m.seal.height, m.seal.digest),
-            lambda m: m.batch,
-            lambda m, batch: Ordered(batch, replace(m.seal, digest=batch.digest)),
+            lambda message, _: statement(message.seal.height, message.seal.digest),
+            lambda message: message.batch,
+            lambda message, batch: Ordered(batch, replace(message.seal, digest=batch.digest)),
         ),
         Held: MessageKind("vote", (), ("height",)),
         Standing: MessageKind("certificate", (), ("height",)),

@@ -38,15 +38,15 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import LeaderChosen, QuorumReached, RoundEntered, VoteCast
 
 
-def send_decisions(seat: CoreContext, to: OfficeId, question: Missed) -> Sequence[Effect]:
-    """A page of decisions from the height that was asked for; nothing when there are none."""
-    if not 1 <= question.first <= LARGEST:
-        return refused(seat.me, to, question, MALFORMED)
-    answers: list[Effect] = []
-    for _, batch, seal in page(seat.history, question.first):
+def send_decisions(seat: CoreContext, to: OfficeId, request: Missed) -> Sequence[Effect]:
+    """Send a page of decisions from the requested height; nothing if there are none."""
+    if not 1 <= request.first <= LARGEST:
+        return refused(seat.me, to, request, MALFORMED)
+    responses: list[Effect] = []
+    for _, batch, seal in page(seat.history, request.first):
         assert isinstance(seal, Seal), seal
-        answers.append(Send(to, Ordered(batch, seal)))
-    return answers
+        responses.append(Send(to, Ordered(batch, seal)))
+    return responses
 
 
 REMIND: Final = "remind"
@@ -73,22 +73,22 @@ class Orderer:
 
     @property
     def status(self) -> CoreStatus:
-        """It leads, always."""
+        """The current status. The hub is always the leader."""
         return CoreStatus("leader", ROUND, self._me, self._seat.history.height)
 
     def start(self, _now: Micros) -> Sequence[Effect]:
         """Start leading. Acknowledgements are lost in a crash, so ask all members again."""
         height = self._seat.history.height
-        why = "restart" if height or self._seat.recovered else "start"
+        reason = "restart" if height or self._seat.recovered else "start"
         out: list[Effect] = [
-            Observe(RoundEntered(self._me, ROUND, self._me, why)),
+            Observe(RoundEntered(self._me, ROUND, self._me, reason)),
             Observe(LeaderChosen(self._me, ROUND)),
         ]
         self._remind(height, out)
         return out
 
     def request(self, now: Micros) -> Sequence[Effect]:
-        """Order what waits, as the block interval allows."""
+        """Order the pending entries, as the block interval allows."""
         if self._batch_timer_runs:
             return NOTHING
         out: list[Effect] = []
@@ -121,19 +121,19 @@ class Orderer:
     # ---- ordering -------------------------------------------------------------------------------
 
     def _order(self, now: Micros, out: list[Effect]) -> None:
-        """One batch per block interval, or all there are when it is 0."""
+        """Order one batch per block interval, or all pending batches if the interval is 0."""
         interval_us, size = self._settings.block_interval_us, self._settings.block_size
         due = now if self._ordered_at is None else max(now, self._ordered_at + interval_us)
         height = self._seat.history.height
         while due == now and (batch := self._seat.pending.next_batch(now, size)) is not None:
             height += 1
             decision = ordered(height, batch, self._seat.signer)
-            name = batch.digest.hex()
-            out.append(Observe(QuorumReached(self._me, ROUND, height, name, (self._me,))))
+            digest_hex = batch.digest.hex()
+            out.append(Observe(QuorumReached(self._me, ROUND, height, digest_hex, (self._me,))))
             # Record and block are durable before the broadcast, so the hub never assigns a height twice.
             out.append(Persist(GivenAway(height, batch.digest)))
             out.append(Commit(height, batch, decision.seal))
-            out.append(Observe(VoteCast(self._me, "order", ROUND, height, name)))
+            out.append(Observe(VoteCast(self._me, "order", ROUND, height, digest_hex)))
             out.append(Broadcast(decision))
             self._ordered_at = now
             due = now + interval_us
@@ -144,14 +144,19 @@ class Orderer:
             self._batch_timer_runs = True
             out.append(SetTimer(BATCH, due - now))
 
-    def _compare_with_ledger(self, last: Record) -> None:
+    def _compare_with_ledger(self, last_record: Record) -> None:
         """Check that the last assigned height is on the ledger, unless a crash came between record and block."""
-        assert isinstance(last, GivenAway), last
-        held = self._seat.history.height
-        invariant(last.height <= held + 1, "hub.ledger-covers-its-word", given=last.height, ledger=held)
-        if last.height <= held:
-            batch, _ = self._seat.history.decision(last.height)
-            invariant(batch.digest == last.digest, "hub.ledger-is-its-word", height=last.height)
+        assert isinstance(last_record, GivenAway), last_record
+        ledger_height = self._seat.history.height
+        invariant(
+            last_record.height <= ledger_height + 1,
+            "hub.ledger-covers-its-word",
+            given=last_record.height,
+            ledger=ledger_height,
+        )
+        if last_record.height <= ledger_height:
+            batch, _ = self._seat.history.decision(last_record.height)
+            invariant(batch.digest == last_record.digest, "hub.ledger-is-its-word", height=last_record.height)
 
     # ---- who holds what -------------------------------------------------------------------------
 

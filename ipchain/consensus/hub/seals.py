@@ -23,13 +23,13 @@ def statement(height: Height, batch: Digest) -> bytes:
 
 
 def ordered(height: Height, batch: Batch, signer: Signer) -> Ordered:
-    """The decision, sealed."""
+    """Seal the batch at this height, and return the decision."""
     signature = signer.sign(PURPOSE, statement(height, batch.digest))
     return Ordered(batch, Seal(height, batch.digest, signer.office, signature))
 
 
 def seal_holds(seal: Seal, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:
-    """True when a member, which it names as the hub, sealed this batch at this height."""
+    """Return whether the office named in the seal is a member, and sealed this batch at this height."""
     return (
         seal.height == height
         and seal.digest == batch

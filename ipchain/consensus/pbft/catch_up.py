@@ -130,15 +130,19 @@ class CatchUpSession:
 
     def _help(self, now: Micros, sender: OfficeId, message: Status, out: list[Effect]) -> None:
         replica = self._replica
-        mine = self.status(asks=False)
-        later_view = mine.view > message.view or (mine.view == message.view and not message.active)
-        if mine.executed > message.executed or mine.low > message.low or (mine.active and later_view):
-            out.append(Send(sender, mine))
+        own_status = self.status(asks=False)
+        is_view_ahead = own_status.view > message.view or (own_status.view == message.view and not message.active)
+        if (
+            own_status.executed > message.executed
+            or own_status.low > message.low
+            or (own_status.active and is_view_ahead)
+        ):
+            out.append(Send(sender, own_status))
         if not replica.committee.has_view(message.view):
             return  # it needs decisions first, to know who votes now
-        if not replica.active and replica.view_change is not None and mine.view >= message.view:
+        if not replica.active and replica.view_change is not None and own_status.view >= message.view:
             replica.send_view_message(now, sender, replica.view_change, out)
-        if replica.active and message.active and mine.view == message.view:
+        if replica.active and message.active and own_status.view == message.view:
             self._new_view_contents.resend_to(sender, message.executed, out)
             if not replica.leads and any(slot.has_votes_only for slot in replica.slots.by_sequence.values()):
                 # The proposal itself was lost on its way here; only the primary can send it again.
@@ -180,12 +184,11 @@ class CatchUpSession:
         while True:
             if missing in self._execution.waiting:
                 missing += 1
-            elif (
-                page := next((first for first in self._parallel.values() if 0 <= missing - first < PAGE), None)
-            ) is not None:
-                missing = page + PAGE
-            else:
+                continue
+            page_start = next((first for first in self._parallel.values() if 0 <= missing - first < PAGE), None)
+            if page_start is None:
                 return missing
+            missing = page_start + PAGE
 
     def on_timer(self, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
@@ -202,30 +205,32 @@ class CatchUpSession:
         """Ask the next member that is ahead, in seat order after `after`."""
         offices = self._replica.everyone
         start = offices.index(after) + 1
-        for turn in range(len(offices)):
-            member = offices[(start + turn) % len(offices)]
+        for offset in range(len(offices)):
+            member = offices[(start + offset) % len(offices)]
             claim = self._claims.get(member)
             if claim is not None and self._is_ahead(claim):
                 self._fetch(member, self._replica.executed + 1, out)
                 return
 
-    def on_progress(self, asked: OfficeId, out: list[Effect]) -> None:
+    def on_progress(self, asked_member: OfficeId, out: list[Effect]) -> None:
         """After progress, request the next page from the same member, or finish."""
         replica = self._replica
-        claim = self._claims.get(asked)
+        claim = self._claims.get(asked_member)
         if claim is None or not self._is_ahead(claim):
             self.asked = None
             self._parallel.clear()
             out.append(CancelTimer(timing.CATCH_UP))
             return
         executed, waiting = replica.executed, self._execution.waiting
-        for member in [one for one, first in self._parallel.items() if executed >= first + PAGE - 1]:
+        for member in [peer for peer, first in self._parallel.items() if executed >= first + PAGE - 1]:
             del self._parallel[member]
         last = self._asked_from + PAGE - 1
-        if executed >= last or (self._parallel and all(one in waiting for one in range(executed + 1, last + 1))):
+        if executed >= last or (
+            self._parallel and all(sequence in waiting for sequence in range(executed + 1, last + 1))
+        ):
             first = self._next_missing()
             if first <= claim.executed or not self._parallel:
-                self._fetch(asked, first, out)
+                self._fetch(asked_member, first, out)
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer the proofs of checkpoint and view, and a page of decisions."""
@@ -237,8 +242,8 @@ class CatchUpSession:
             # Only a peer in the same epoch can use these.
             if replica.low > message.low:
                 out.append(Send(sender, replica.stable))
-            passed = replica.view > message.view or (replica.view == message.view and not message.active)
-            if replica.active and replica.new_view is not None and passed:
+            is_view_ahead = replica.view > message.view or (replica.view == message.view and not message.active)
+            if replica.active and replica.new_view is not None and is_view_ahead:
                 replica.send_view_message(now, sender, replica.new_view, out)
         for height, batch, proof in page(replica.seat.history, message.first):
             if isinstance(proof, CommitCertificate):

@@ -34,7 +34,7 @@ def next_state_digest(previous: Digest, sequence: int, batch: Digest) -> Digest:
 
 
 def state_digest_at(history: History, base: CheckpointCertificate, height: Height) -> Digest:
-    """The state digest of a ledger at a height it reaches; `base` is a checkpoint of its own at or below that."""
+    """Compute the ledger's state digest at a height. `base` is a checkpoint of that ledger at or below the height."""
     digest = base.digest
     for sequence in range(base.sequence + 1, height + 1):
         batch, _ = history.decision(sequence)

@@ -64,7 +64,7 @@ class Committee:
         return 0 <= view - self.first_view < EPOCH_STRIDE
 
     def primary_seat(self, view: int) -> int:
-        """The seat of the primary of a view; every member's turn comes."""
+        """Return the seat of a view's primary. The role rotates through all members."""
         return (self.first_seat + view - self.first_view) % self.size
 
     def primary_of(self, view: int) -> OfficeId:

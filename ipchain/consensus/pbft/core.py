@@ -44,18 +44,20 @@ class PbftCore:
     __slots__ = ("_base", "_dispatch", "_reads", "_safety", "_seat", "_settings", "part", "receive")
 
     def __init__(self, seat: CoreContext, settings: PbftSettings) -> None:
-        offices = len(seat.roster.at(0).everyone)
+        office_count = len(seat.roster.at(0).everyone)
         self._seat = seat
-        self._settings = replace(settings, checkpoint_interval=interval_for(settings, offices))
+        self._settings = replace(settings, checkpoint_interval=interval_for(settings, office_count))
         self._safety: SafetyKernel[int] = SafetyKernel(seat.signer, PURPOSE, 0, promise_of)
         self._reads = ReadOnlyRequests(seat, catch_up_wait_us(settings))
         recovered = tuple(seat.recovered)
         for record in recovered:
             self._safety.replay(record)
-        began = seat.roster.since(seat.history.height)
-        kept = (record.certificate for record in recovered if isinstance(record, StableKept))
+        epoch_start = seat.roster.since(seat.history.height)
+        checkpoints = (record.certificate for record in recovered if isinstance(record, StableKept))
         self._base = max(
-            (one for one in kept if one.sequence <= began), key=lambda one: one.sequence, default=NO_CHECKPOINT
+            (checkpoint for checkpoint in checkpoints if checkpoint.sequence <= epoch_start),
+            key=lambda checkpoint: checkpoint.sequence,
+            default=NO_CHECKPOINT,
         )
         self.part: PbftMember | PbftFollower = self._part_for_epoch(recovered)
         self._dispatch: Receive = self.part.receive
@@ -112,24 +114,25 @@ class PbftCore:
         members = seat.roster.at(height)
         if seat.me not in members:
             return PbftFollower(seat, self._reads, catch_up_wait_us(settings))
-        began = seat.roster.since(height)
-        if began > 0:
-            self._base = CheckpointCertificate(began, state_digest_at(seat.history, self._base, began), (), ())
+        epoch_start = seat.roster.since(height)
+        if epoch_start > 0:
+            state_digest = state_digest_at(seat.history, self._base, epoch_start)
+            self._base = CheckpointCertificate(epoch_start, state_digest, (), ())
         committee = Committee(members, settings.first_leader, seat.roster.epoch_at(height), self._base)
         return PbftMember(seat, settings, committee, self._safety, self._reads, records)
 
     def _change(self, now: Micros) -> list[Effect]:
         """Replace the member or follower of the finished epoch with that of the next."""
-        before = self.part
-        early = before.give_up()
-        self._base = before.base or self._base
+        previous = self.part
+        buffered_messages = previous.give_up()
+        self._base = previous.base or self._base
         self._seat.pending.take_back()
         self.part = self._part_for_epoch(())
         self._dispatch = with_fast_path(self.part, self.part.receive)
         self._look_ahead()
-        effects: list[Effect] = [CancelTimer(timer) for timer in before.timers]
-        effects += self.part.take_over(now, is_behind=before.is_behind)
+        effects: list[Effect] = [CancelTimer(timer) for timer in previous.timers]
+        effects += self.part.take_over(now, is_behind=previous.is_behind)
         if isinstance(self.part, PbftMember):  # a follower takes one decision at a time
-            for sender, message in early:
+            for sender, message in buffered_messages:
                 effects += self._dispatch(now, sender, message)
         return effects

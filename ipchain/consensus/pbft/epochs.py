@@ -28,10 +28,10 @@ def next_epoch(settings: PbftSettings, height: Height) -> Height:
 
 
 def settled_up_to(interval: int, height: Height) -> Height:
-    """The last block of which the members are known to an office that has executed the blocks up to `height`.
+    """Return the last height whose members are known to an office that has executed the blocks up to `height`.
 
-    `interval` is the stated one. The result is a multiple of it, and at least as high as the window of an office with
-    a stable checkpoint at `height` or below.
+    `interval` is the configured checkpoint interval. The result is a multiple of it, and at least as high as the window
+    of an office with a stable checkpoint at `height` or below.
     """
     return ((height + 1) // interval + 2) * interval
 
@@ -41,6 +41,6 @@ def interval_for(settings: PbftSettings, offices: int) -> int:
 
     It must be a divisor so that epochs end at checkpoints. Membership changes do not alter it.
     """
-    most = largest_checkpoint_interval(offices)
-    stated = settings.checkpoint_interval
-    return next(part for part in range(min(stated, most), 0, -1) if stated % part == 0)
+    max_interval = largest_checkpoint_interval(offices)
+    configured = settings.checkpoint_interval
+    return next(divisor for divisor in range(min(configured, max_interval), 0, -1) if configured % divisor == 0)

@@ -39,21 +39,21 @@ class Checkpoints:
         """State digests at the checkpoints this office executed, while they are in the window."""
 
     def vote_of(self, seat: int, sequence: int) -> Checkpoint | None:
-        """The member's vote for this sequence, if it is held."""
+        """Return the member's vote for this sequence, or None."""
         return self._votes.get(sequence, {}).get(seat)
 
     def add(self, seat: int, vote: Checkpoint) -> CheckpointCertificate | None:
-        """Count a valid vote inside the window; the certificate when it completes a quorum of equal digests."""
+        """Count a valid vote inside the window. Return the certificate once a quorum has voted for the same digest."""
         votes = self._votes.setdefault(vote.sequence, {})
         votes.setdefault(seat, vote)
-        equal = sorted(held for held, other in votes.items() if other.digest == vote.digest)
-        if len(equal) < self._committee.quorum:
+        voters = sorted(voter for voter, other_vote in votes.items() if other_vote.digest == vote.digest)
+        if len(voters) < self._committee.quorum:
             return None
         return CheckpointCertificate(
             vote.sequence,
             vote.digest,
-            tuple(self._committee.offices[held] for held in equal),
-            tuple(votes[held].signature for held in equal),
+            tuple(self._committee.offices[voter] for voter in voters),
+            tuple(votes[voter].signature for voter in voters),
         )
 
     def saw_above(self, seat: int, sequence: int) -> bool:
@@ -62,7 +62,7 @@ class Checkpoints:
         return len(self._above) >= self._committee.weak
 
     def drop_up_to(self, low: int, high: int) -> None:
-        """Forget what the stable checkpoint covers, and who is no longer above the window."""
+        """Drop the votes and digests that the stable checkpoint covers, and the members no longer above the window."""
         self._votes = {sequence: votes for sequence, votes in self._votes.items() if sequence > low}
         self.own = {sequence: digest for sequence, digest in self.own.items() if sequence > low}
         self._above = {seat: sequence for seat, sequence in self._above.items() if sequence > high}
@@ -101,20 +101,20 @@ class Execution:
             self.waiting[sequence] = (batch, certificate)
             return
         # The block is on the ledger by now: no single input both executes a block and enters another view.
-        executed, _ = replica.seat.history.decision(sequence)
-        if executed.digest != certificate.digest:
+        executed_batch, _ = replica.seat.history.decision(sequence)
+        if executed_batch.digest != certificate.digest:
             replica.halt(OVERRULED, out)
 
     def run(self, now: Micros, out: list[Effect]) -> bool:
         """Execute consecutive buffered decisions. Returns True if there were any."""
         replica = self._replica
-        before = replica.executed
+        previous_height = replica.executed
         while not replica.halted and (decision := self.waiting.get(replica.executed + 1)) is not None:
             if replica.executed >= replica.settled and not self._may_execute_next():
                 break
             del self.waiting[replica.executed + 1]
             self._execute(now, replica.executed + 1, decision[0], decision[1], out)
-        return replica.executed > before
+        return replica.executed > previous_height
 
     def _may_execute_next(self) -> bool:
         """False until the office has executed enough to know the members of the next decision."""
@@ -151,11 +151,11 @@ class Execution:
 
         A decision carried over from an earlier view ends no turn, and a sole member never rotates.
         """
-        replica, every = self._replica, self._replica.settings.rotate_after
+        replica, rotation_interval = self._replica, self._replica.settings.rotate_after
         if (
-            every is None
+            rotation_interval is None
             or replica.committee.size == 1
-            or certificate.sequence % every
+            or certificate.sequence % rotation_interval
             or not replica.active
             or certificate.view != replica.view
         ):
@@ -189,7 +189,7 @@ class Execution:
     # ---- checkpoints of others ------------------------------------------------------------------
 
     def on_checkpoint(self, now: Micros, sender: OfficeId, message: Checkpoint, out: list[Effect]) -> None:
-        """CHECKPOINT, section 4.3."""
+        """Handle a CHECKPOINT (section 4.3)."""
         replica = self._replica
         sequence = message.sequence
         if not 1 <= sequence <= LARGEST or sequence % replica.settings.checkpoint_interval or len(message.digest) != 32:
@@ -198,16 +198,16 @@ class Execution:
         if sequence <= replica.low:
             return
         seat = replica.committee.seat_of[sender]
-        held = self.checkpoints.vote_of(seat, sequence)
-        if held is not None and held.digest == message.digest:
+        previous = self.checkpoints.vote_of(seat, sequence)
+        if previous is not None and previous.digest == message.digest:
             return
         statement = checkpoint_statement(replica.committee.epoch, sequence, message.digest)
         if not replica.verifier.verify(sender, PURPOSE, statement, message.signature):
             if sequence > replica.settled:
                 return  # perhaps of an epoch this office knows nothing of yet
             replica.refuse(sender, message, refusals.BAD_SIGNATURE, out)
-        elif held is not None:
-            replica.accuse(sender, CHECKPOINT, 0, sequence, held.digest, message.digest, out)
+        elif previous is not None:
+            replica.accuse(sender, CHECKPOINT, 0, sequence, previous.digest, message.digest, out)
         elif sequence > replica.high:
             # Others have moved on: fetch what they decided.
             replica.wants_help = self.checkpoints.saw_above(seat, sequence) or replica.wants_help
@@ -239,7 +239,7 @@ class Execution:
         replica.set_stable(certificate)
         replica.slots.drop_up_to(sequence)
         replica.bodies.drop_up_to(sequence)
-        replica.prepared = {held: proof for held, proof in replica.prepared.items() if held > sequence}
+        replica.prepared = {number: proof for number, proof in replica.prepared.items() if number > sequence}
         self.checkpoints.drop_up_to(sequence, replica.high)
         replica.next_sequence = max(replica.next_sequence, sequence + 1)
         if sequence > replica.executed:
@@ -247,8 +247,8 @@ class Execution:
         self._is_bounded()
 
     def _is_bounded(self) -> None:
-        """True if the replica's memory is within the limits of its window. Checked at each checkpoint."""
+        """Raise InvariantViolation if the replica's memory exceeds its window's limits. Runs at each checkpoint."""
         replica, window = self._replica, self._replica.settings.window
-        kept = (len(replica.slots.by_sequence), len(replica.prepared), len(self.waiting), len(replica.bodies))
-        most = (window, window, window + PAGE, MOST_PER_SEQUENCE * window)
-        invariant(all(map(le, kept, most)), "pbft.memory-is-bounded", kept=kept, most=most)
+        sizes = (len(replica.slots.by_sequence), len(replica.prepared), len(self.waiting), len(replica.bodies))
+        limits = (window, window, window + PAGE, MOST_PER_SEQUENCE * window)
+        invariant(all(map(le, sizes, limits)), "pbft.memory-is-bounded", kept=sizes, most=limits)
