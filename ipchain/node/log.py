@@ -75,67 +75,68 @@ WITHIN_S: Final = 10
 
 
 class Log:
-    """Lines about one office. `write` returns 0 for a line that it drops."""
+    """The log of one office. `write` returns 0 for a line that it drops."""
 
     def __init__(self, office: OfficeId, write: Callable[[str], object]) -> None:
         self._office = office
         self._write = write
         self._lost = 0
-        self._spans: dict[str, tuple[float, int]] = {}
+        self._intervals: dict[str, tuple[float, int]] = {}
         """Per reason: the start of the current interval, and the number of lines in it."""
 
     def note(self, reason: str, /, **facts: str | int) -> None:
         """Write one line."""
-        known = REASONS.get(reason)
-        if known is None:
+        definition = REASONS.get(reason)
+        if definition is None:
             invariant(False, "log.reason-is-listed", reason=reason)
             return
         now = time.monotonic()
-        began, count = self._spans.get(reason, (now, 0))
-        if now - began >= WITHIN_S:
+        interval_start, count = self._intervals.get(reason, (now, 0))
+        if now - interval_start >= WITHIN_S:
             if count > MOST_LINES:
                 facts = {"unsaid_before": count - MOST_LINES, **facts}
-            began, count = now, 0
-        self._spans[reason] = began, count + 1
+            interval_start, count = now, 0
+        self._intervals[reason] = interval_start, count + 1
         if count < MOST_LINES:
-            at = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
-            line = {"at": at, "level": known[0], "office": self._office, "reason": reason, **facts}
+            timestamp = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+            line = {"at": timestamp, "level": definition[0], "office": self._office, "reason": reason, **facts}
             if self._lost:
                 line["lost_before"] = self._lost
             self._lost = self._lost + 1 if self._write(json.dumps(line) + "\n") == 0 else 0
 
 
 MOST_WAITING: Final = 1_000
-"""Texts that wait for a slow reader."""
+"""The most texts that may wait for a slow reader."""
 
 _WAIT_S: Final = 0.1
 _LAST_WAIT_S: Final = 2
 
 
 class LogStream(io.TextIOBase):
-    """Writes to a descriptor from a thread, so that a reader that blocks or ends costs lines and never the office."""
+    """Writes to a descriptor from a thread, so that a blocked or closed reader loses lines but stops no office."""
 
     def __init__(self, descriptor: int) -> None:
         self._descriptor = descriptor
         self._waiting: Queue[tuple[str, threading.Event]] = Queue()
         self._last_written = threading.Event()
         self._last_written.set()
-        threading.Thread(target=self._pass_on, name="log", daemon=True).start()
+        threading.Thread(target=self._write_queued, name="log", daemon=True).start()
 
     def write(self, text: str) -> int:
         """Queue the text, or drop it and return 0. Waits for a reader that keeps up, so that a kill loses no line."""
         if self._waiting.qsize() >= MOST_WAITING:
             return 0
-        keeps_up, self._last_written = self._last_written.is_set(), threading.Event()
+        keeps_up = self._last_written.is_set()
+        self._last_written = threading.Event()
         self._waiting.put((text, self._last_written))
         self._last_written.wait(_WAIT_S if keeps_up else 0)
         return len(text)
 
     def drain(self) -> None:
-        """Give the reader a last moment, before the process ends."""
+        """Wait briefly for the queued lines to be written, before the process ends."""
         self._last_written.wait(_LAST_WAIT_S)
 
-    def _pass_on(self) -> None:
+    def _write_queued(self) -> None:
         while True:
             text, written = self._waiting.get()
             rest = text.encode(errors="backslashreplace")

@@ -1,7 +1,7 @@
 """Measures what a message and a record cost a real office on this computer.
 
-A scenario takes these figures as `costs`, and as `network: {disk: ..., handling: ...}`. Each is a median, because load
-makes some rounds slow.
+A scenario takes these measurements as `costs`, and as `network: {disk: ..., handling: ...}`. Each is a median, because
+load makes some rounds slow.
 
 Not here: comparing simulated and live runs (`experiment.calibration`).
 """
@@ -50,7 +50,7 @@ _RELAYED: Final = 50
 """Entries in the large message that shows what a byte costs."""
 
 _NETWORK: Final = "calibration"
-_HERE, _THERE = OfficeId("QM"), OfficeId("QN")
+_SENDER, _RECEIVER = OfficeId("QM"), OfficeId("QN")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,126 +77,129 @@ class Costs:
 
     @property
     def prices(self) -> Prices:
-        """What `costs` should say. Every message travels in a signed frame, which a broadcast needs only once."""
-        whole_ns = {"send": self.seal_ns, "receive": self.open_ns, "sign": self.sign_ns, "verify": self.verify_ns}
+        """The value for a scenario's `costs`. Every message travels in a frame, which a broadcast signs only once."""
+        per_message_ns = {"send": self.seal_ns, "receive": self.open_ns, "sign": self.sign_ns, "verify": self.verify_ns}
         return {
-            **{key: 1000 * cost_ns for key, cost_ns in {**whole_ns, "execute": self.execute_ns}.items()},
+            **{key: 1000 * cost_ns for key, cost_ns in {**per_message_ns, "execute": self.execute_ns}.items()},
             "send_byte": self.seal_byte_ps,
             "receive_byte": self.open_byte_ps,
         }
 
     @property
     def disk_us(self) -> Micros:
-        """What `network.disk` should say."""
+        """The value for a scenario's `network.disk`."""
         return round(self.sync_ns / 1000)
 
     def handling_us(self, transport: Literal["memory", "mqtt"]) -> Micros:
-        """What `network.handling` should say. In one process messages are neither signed nor carried."""
+        """Return the value for `network.handling`. Within one process, messages are neither signed nor transmitted."""
         return round((self.seal_ns + self.hop_ns + self.open_ns) / 1000) if transport == "mqtt" else 0
 
 
 def measure_costs(folder: Path) -> Costs:
-    """Takes a few seconds. `folder` must be empty and lie on the disk that is meant.
+    """Measure all costs, which takes a few seconds. `folder` must be empty and on the disk to be measured.
 
-    Raises BrokerProblem and what the store raises.
+    Raises BrokerProblem and the store's errors.
     """
-    signer, other = (Ed25519Signer(office, _NETWORK, simulated_seed(0, office)) for office in (_HERE, _THERE))
-    verifier = Ed25519Verifier(_NETWORK, {_HERE: signer.public_key, _THERE: other.public_key})
+    signer, peer_signer = (
+        Ed25519Signer(office, _NETWORK, simulated_seed(0, office)) for office in (_SENDER, _RECEIVER)
+    )
+    verifier = Ed25519Verifier(_NETWORK, {_SENDER: signer.public_key, _RECEIVER: peer_signer.public_key})
     statement = bytes(RECORD_BYTES)
     signature = signer.sign("frame", statement)
     vote = AppendAccepted(term=3, match=1_000)
     consortium = Consortium(
-        _NETWORK, "raft", 1, {1: EpochMembers(Membership((Member(_HERE), Member(_THERE))), verifier)}
+        _NETWORK, "raft", 1, {1: EpochMembers(Membership((Member(_SENDER), Member(_RECEIVER))), verifier)}
     )
-    filings = [_filing(number, signer) for number in range(1, max(ROUNDS, _RELAYED) + 1)]
+    filings = [_build_filing(number, signer) for number in range(1, max(ROUNDS, _RELAYED) + 1)]
     large = Relay(tuple(filings[:_RELAYED]))
-    more_bytes = size_bytes(large) - size_bytes(vote)
-    seal_ns, open_ns = _frame(vote, consortium, signer)
-    large_seal_ns, large_open_ns = _frame(large, consortium, signer)
-    broker, hop_ns = _hop(folder / "broker")
+    extra_bytes = size_bytes(large) - size_bytes(vote)
+    seal_ns, open_ns = _time_frame(vote, consortium, signer)
+    large_seal_ns, large_open_ns = _time_frame(large, consortium, signer)
+    broker, hop_ns = _time_hop(folder / "broker")
     return Costs(
-        sign_ns=_median(lambda: signer.sign("frame", statement)),
-        verify_ns=_median(lambda: verifier.verify(_HERE, "frame", statement, signature)),
-        hash_ns=_median(lambda: hashlib.sha256(statement).digest()),
-        encode_ns=_median(lambda: encode(vote)),
+        sign_ns=_time_median(lambda: signer.sign("frame", statement)),
+        verify_ns=_time_median(lambda: verifier.verify(_SENDER, "frame", statement, signature)),
+        hash_ns=_time_median(lambda: hashlib.sha256(statement).digest()),
+        encode_ns=_time_median(lambda: encode(vote)),
         seal_ns=seal_ns,
         open_ns=open_ns,
-        sync_ns=_sync(folder / "store", signer),
+        sync_ns=_time_sync(folder / "store", signer),
         hop_ns=hop_ns,
         broker=broker,
-        execute_ns=_execution(filings),
-        seal_byte_ps=max(1, 1000 * (large_seal_ns - seal_ns) // more_bytes),
-        open_byte_ps=max(1, 1000 * (large_open_ns - open_ns) // more_bytes),
+        execute_ns=_time_execution(filings),
+        seal_byte_ps=max(1, 1000 * (large_seal_ns - seal_ns) // extra_bytes),
+        open_byte_ps=max(1, 1000 * (large_open_ns - open_ns) // extra_bytes),
     )
 
 
-def _frame(message: Message, consortium: Consortium, signer: Ed25519Signer) -> tuple[Nanos, Nanos]:
-    """The times to seal and to open a frame with this message."""
-    sealer, opener = Sealer(consortium, signer, instance=1), Opener(consortium, _THERE, instance=1)
+def _time_frame(message: Message, consortium: Consortium, signer: Ed25519Signer) -> tuple[Nanos, Nanos]:
+    """Measure the times to seal and to open a frame with this message."""
+    sealer, opener = Sealer(consortium, signer, instance=1), Opener(consortium, _RECEIVER, instance=1)
     frames: list[bytes] = []
-    seal_ns = _median(lambda: frames.append(sealer.seal(message, _THERE)))
-    # The moments lie far apart, so that no limit on the rate applies.
+    seal_ns = _time_median(lambda: frames.append(sealer.seal(message, _RECEIVER)))
+    # The arrival times are far apart, so that no rate limit applies.
     arrivals = zip(frames, count(0, MINUTE))
 
-    def opened() -> None:
-        found = opener.open(_HERE, *next(arrivals))
-        invariant(not isinstance(found, WireError), "costs.own-frames-open", found=found)
+    def open_next() -> None:
+        result = opener.open(_SENDER, *next(arrivals))
+        invariant(not isinstance(result, WireError), "costs.own-frames-open", found=result)
 
-    return seal_ns, _median(opened)
+    return seal_ns, _time_median(open_next)
 
 
-def _filing(number: int, signer: Ed25519Signer) -> SignedTransaction:
+def _build_filing(number: int, signer: Ed25519Signer) -> SignedTransaction:
     name = f"mark-{number}"
     act = Register(RightId(name), "trade-mark", PartyId("applicant"), "", (), (), "", (), RightId(""))
-    return sign(Transaction(_HERE, number, date(2026, 1, 1).toordinal(), name, *encode_action(act)), signer)
+    return sign(Transaction(_SENDER, number, date(2026, 1, 1).toordinal(), name, *encode_action(act)), signer)
 
 
-def _execution(filings: list[SignedTransaction]) -> Nanos:
-    registers, entries = Registers({_HERE: load_profile("EM").legal}), enumerate(filings)
+def _time_execution(filings: list[SignedTransaction]) -> Nanos:
+    registers = Registers({_SENDER: load_profile("EM").legal})
+    entries = enumerate(filings)
 
     def execute() -> None:
         receipt = registers.execute(1, *next(entries))
         invariant(not receipt.reason, "costs.own-filings-count", reason=receipt.reason)
 
-    return _median(execute)
+    return _time_median(execute)
 
 
-def _median(act: Callable[[], object]) -> Nanos:
-    took: list[Nanos] = []
+def _time_median(operation: Callable[[], object]) -> Nanos:
+    durations_ns: list[Nanos] = []
     for _ in range(ROUNDS):
-        begun = time.perf_counter_ns()
-        act()
-        took.append(time.perf_counter_ns() - begun)
-    return median_low(took)
+        started_ns = time.perf_counter_ns()
+        operation()
+        durations_ns.append(time.perf_counter_ns() - started_ns)
+    return median_low(durations_ns)
 
 
-def _sync(folder: Path, signer: Ed25519Signer) -> Nanos:
-    """The time to write one record to a real store without group commit, as an idle office does."""
-    identity = StoreIdentity(_NETWORK, _HERE, signer.public_key)
+def _time_sync(folder: Path, signer: Ed25519Signer) -> Nanos:
+    """Measure the time to write one record to a real store without group commit, as an idle office does."""
+    identity = StoreIdentity(_NETWORK, _SENDER, signer.public_key)
     create_store(folder, identity)
     store = open_store(folder, identity).store
     try:
-        return _median(lambda: store.append((StoredRecord("safety", bytes(RECORD_BYTES)),)))
+        return _time_median(lambda: store.append((StoredRecord("safety", bytes(RECORD_BYTES)),)))
     finally:
         store.close()
 
 
-def _hop(folder: Path) -> tuple[str, Nanos]:
-    with running_broker(folder, _NETWORK, (_HERE, _THERE)) as broker:
-        return broker.program.make.value, asyncio.run(_to_itself(BrokerLogin(broker.address)))
+def _time_hop(folder: Path) -> tuple[str, Nanos]:
+    with running_broker(folder, _NETWORK, (_SENDER, _RECEIVER)) as broker:
+        return broker.program.make.value, asyncio.run(_time_round_trip(BrokerLogin(broker.address)))
 
 
-async def _to_itself(entrance: BrokerLogin) -> Nanos:
-    """From one client through the broker back to it, one message at a time."""
-    topic = f"{_NETWORK}/to/{_HERE}/{_HERE}"
-    back = asyncio.Event()
-    took: list[Nanos] = []
-    async with client_of(entrance, lambda _topic, _payload, _kept: back.set()) as client:
+async def _time_round_trip(login: BrokerLogin) -> Nanos:
+    """Measure the time from a client through the broker and back to it, one message at a time."""
+    topic = f"{_NETWORK}/to/{_SENDER}/{_SENDER}"
+    returned = asyncio.Event()
+    durations_ns: list[Nanos] = []
+    async with client_of(login, lambda _topic, _payload, _retained: returned.set()) as client:
         await client.subscribe(topic)
         for _ in range(ROUNDS):
-            back.clear()
-            begun = time.perf_counter_ns()
+            returned.clear()
+            started_ns = time.perf_counter_ns()
             await client.publish(topic, bytes(RECORD_BYTES))
-            await back.wait()
-            took.append(time.perf_counter_ns() - begun)
-    return median_low(took)
+            await returned.wait()
+            durations_ns.append(time.perf_counter_ns() - started_ns)
+    return median_low(durations_ns)

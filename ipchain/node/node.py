@@ -90,7 +90,7 @@ from ipchain.trace import BlockCommitted, Event, OfficeStarted
 def leadership_transfer(
     gone: OfficeId, me: OfficeId, members: Sequence[OfficeId], protocol: str, status: CoreStatus
 ) -> Message | None:
-    """The message that passes leadership from `gone` to this office; None unless `gone` led and this office is next.
+    """Return the message that hands leadership to this office; None unless `gone` led and this office is next.
 
     The broker notices a dead process before any election timer does, and publishes its `Gone`. The next office in seat
     order treats that as a leadership transfer (Ongaro's dissertation, 3.10) and stands for election at once. If it is
@@ -120,7 +120,7 @@ class Node:
     ) -> None:
         self._config = config
         self._store = opened.store
-        self._found = opened.found
+        self._diagnosis = opened.found
         self._log = log
         self.me = config.me
         instance = instances.current
@@ -148,11 +148,13 @@ class Node:
             config.broker, with_current_keys(config.consortium, registry), frame_signer, instance, self, status
         )
         self._restart = restart_of(config, opened, instances, self.office)
-        past = with_past_keys(config.consortium, registry, b"" if config.keys is None else config.keys.entered)
-        self._recovery = PeerRecovery(self, self._restart, instances, past, opened.store, thread)
+        past_consortium = with_past_keys(
+            config.consortium, registry, b"" if config.keys is None else config.keys.entered
+        )
+        self._recovery = PeerRecovery(self, self._restart, instances, past_consortium, opened.store, thread)
         self._has_hub = decides_alone(MODELS[config.consortium.protocol], len(config.consortium.current.membership))
         renewals = () if config.keys is None or config.waits else config.keys.renewals
-        renewed_after = max((one.after for one in renewals), default=0)
+        renewed_after = max((renewal.after for renewal in renewals), default=0)
         self._checks = PeerChecks(
             config.me, self.office, self.port, self.now, log, has_hub=self._has_hub, renewed_after=renewed_after
         )
@@ -164,10 +166,10 @@ class Node:
         self._thread = thread
         self._clock: RunClock | None = None
         self._ended = asyncio.Event()
-        self._why: BaseException | None = None
+        self._error: BaseException | None = None
         self.is_stopping = False
         self._has_room = True
-        self._told_day = date.min
+        self._announced_day = date.min
         self._may_hold_unentered = opened.found.may_promise
         config.cipher.vault = vault = GuardedVault(FolderOnDisk(config.folder))
         advice = repair_advice(config.me, data_option(config.me, config.folder))
@@ -195,7 +197,7 @@ class Node:
                 self._watch_peers(),
                 self._watch_backlog(),
                 self._recovery.run(),
-                self._until_ended(),
+                self._wait_until_ended(),
             )
         except KeyElsewhere:
             if self._has_hub and self.office.status.leader == self.me:
@@ -211,10 +213,10 @@ class Node:
             if self._recorder is not None:
                 self._recorder.close()
 
-    async def _until_ended(self) -> None:
+    async def _wait_until_ended(self) -> None:
         await self._ended.wait()
-        if self._why is not None:
-            raise self._why
+        if self._error is not None:
+            raise self._error
 
     async def _watch_disk(self) -> None:
         """Check the free disk space periodically."""
@@ -234,7 +236,7 @@ class Node:
             self._checks.tick()
             self.endorsing.tick()
             self._begin_if_block_exists()
-            self._tell_day()
+            self._announce_day()
             if self.host is not None and not self._is_asking:
                 self._erase()
             if not (self._config.waits or self.is_catching_up):
@@ -283,41 +285,46 @@ class Node:
         if role == KeyRole.READING.value and isinstance(cipher, SealingCipher):
             cipher.add_key(Secret(seed))
             return True
-        if role not in {one.value for one in ON_LEDGER}:
+        if role not in {key_role.value for key_role in ON_LEDGER}:
             return False
         put(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
         return True
 
     def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
-        """Play a scenario's changes of keys. False outside a live run that changes keys."""
+        """Apply a scenario's key changes. False outside a live run that changes keys."""
         config, ring = self._config, self._rings.get(role)
         if (
             ring is None
             or config.keys is not None
-            or any(one != ALL_LOST and len(one) != SEED_BYTES for one in changes)
+            or any(change != ALL_LOST and len(change) != SEED_BYTES for change in changes)
         ):
             return False
         replay_changes(ring, simulated_network(config.scenario), self.me, changes)
         return True
 
     def set_schema(self, version: int) -> bool:
-        """Play a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
+        """Apply a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
         return self._config.waits and self.office.upgrade(version)
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
-        """The newest key of an office, by its own ledger."""
-        known = self.office.keys.tenures.items()
-        tenures = next((held for (owner, one), held in known if (owner, one.value) == (office, role)), ())
+        """Return the newest key of an office, according to this office's ledger."""
+        all_tenures = self.office.keys.tenures.items()
+        tenures = next(
+            (history for (owner, key_role), history in all_tenures if (owner, key_role.value) == (office, role)), ()
+        )
         if not tenures:
             return Refused(call, "key", f"this office knows no keys of {office}")
         return KeyTold(call, tenures[-1].key, tenures[-1].until_height is None, self.office.height)
 
     def law_status(self, call: int) -> LawStatus:
-        """The law of the ledger."""
-        council, motion = self.office.state.council, None
+        """Return the law that the ledger is under, and the latest motion to change it."""
+        council = self.office.state.council
+        motion = None
         for poll in council.polls:
             if isinstance(content := poll.motion.content, Upgrade) and (law := law_in(content.version)):
-                awaited = tuple(one for one in poll.electorate.entitled if not (poll.closed or one in poll.choices))
+                awaited = tuple(
+                    member for member in poll.electorate.entitled if not (poll.closed or member in poll.choices)
+                )
                 motion = LawMotion(poll.motion.name, law, poll.status, dict(poll.choices), awaited)
         free_name = next(name for number in count(1) if council.poll(name := f"law-{number}") is None)
         law, since = self.office.state.adopted_law or (self._config.scenario.law, 1)
@@ -330,17 +337,17 @@ class Node:
         return LawStatus(call, law, since, motion, free_name, members, self._checks.editions, keyless)
 
     def members_told(self, call: int) -> MembersTold:
-        """The members, each with the height that it last reported."""
+        """Return the members, each with the height that it last reported."""
         heights = {**self._checks.reported, self.me: self.office.height}
         answering = self._checks.editions.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
         members = (
-            MemberTold(one, one in answering, heights.get(one))
-            for one in self.office.state.council.constitution.members
+            MemberTold(member, member in answering, heights.get(member))
+            for member in self.office.state.council.constitution.members
         )
         return MembersTold(call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members))
 
     def now(self) -> Micros:
-        """The current time of the run."""
+        """Return the current time of the run; 0 before it begins."""
         return 0 if self._clock is None else self._clock.now()
 
     def begin(self, clock: RunClock) -> bool:
@@ -351,7 +358,7 @@ class Node:
         self._clock = clock
         port: Port = self.port if self._config.waits else CheckedPort(self.port, self._checks)
         writer: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
-        if not self._found.may_promise:
+        if not self._diagnosis.may_promise:
             port, writer = LearnerPort(port), LearnerWriter()
         if self._config.failpoint is not None:
             port, writer = FailingPort(port, self._config.failpoint), FailingWriter(writer, self._config.failpoint)
@@ -369,7 +376,7 @@ class Node:
         self._record_event(
             clock.now(), OfficeStarted(self._config.me, office.height, office.head.hex(), self._is_restart)
         )
-        self._tell_day()
+        self._announce_day()
         self.host.start()
         self.pause_while_asking()
         self.note("awaits-block" if self._awaits_block else "begun", height=office.height)
@@ -384,14 +391,22 @@ class Node:
             self.note("begun", height=self.office.height)
 
     def standing(self, call: int) -> NodeStatus:
-        """The current status."""
-        office, status = self.office, self.office.status
+        """Return the current status."""
+        office = self.office
+        status = office.status
         expiry = None if self._config.waits else self.port.certificate_expiry()
+        if self.host is None:
+            reported_role = ""
+        elif self._is_asking:
+            reported_role = State.ASKING.value
+        else:
+            reported_role = status.role
+
         return NodeStatus(
             call=call,
             at=self.now(),
             office=self._config.me,
-            role="" if self.host is None else State.ASKING.value if self._is_asking else status.role,
+            role=reported_role,
             round=status.round,
             leader=status.leader,
             height=office.height,
@@ -401,10 +416,10 @@ class Node:
             has_room=self._has_room,
             disagreement=self._checks.problem,
             certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
-            registers=tuple(one.code for one in self._config.scenario.offices),
+            registers=tuple(profile.code for profile in self._config.scenario.offices),
             deposits=self.deposits.problem,
-            may_vote=self._found.may_promise and not isinstance(self._why, StoreRolledBack),
-            found=self._found.case.value,
+            may_vote=self._diagnosis.may_promise and not isinstance(self._error, StoreRolledBack),
+            found=self._diagnosis.case.value,
             is_heard=self._restart.is_heard,
             unheard_by=self._restart.unheard_by,
             needed_height=self._restart.needed_height,
@@ -412,7 +427,7 @@ class Node:
         )
 
     def certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
-        """A certificate with the office's extract; empty without such an entry, or a key."""
+        """Return a certificate with the office's extract; empty if there is no such entry, or no key."""
         assert self.host is not None
         office = self.host.office
         certificate = office.certify(right, on, goods)
@@ -420,25 +435,25 @@ class Node:
         return certificate_text(file) if file else b""
 
     def keys_file(self) -> bytes:
-        """The members and public keys that the office knows."""
+        """Return the members and public keys that the office knows."""
         assert self.host is not None
         return keys_text(keys_known_to(self.host.office, self._config.scenario))
 
     def show_end(self, on: date) -> tuple[Event, ...]:
-        """The events that describe the office's state at the end of a run."""
+        """Return the events that describe the office's state at the end of a run."""
         if not self._config.waits:  # what is due by that day is erased
             on = min(on, max(self._today(), self.office.registers.today))
-        shown: list[Event] = []
+        events: list[Event] = []
         at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
         record_end_state(
-            self.now(), on, [at_end], self._config.scenario.whole.steps, lambda _now, event: shown.append(event)
+            self.now(), on, [at_end], self._config.scenario.whole.steps, lambda _now, event: events.append(event)
         )
-        return tuple(shown)
+        return tuple(events)
 
     def refuses_work(self) -> tuple[str, str] | None:
-        """Why requests are refused now, as a code and a message; None if they are accepted."""
-        if not self._found.may_promise:
-            return "quarantine", f"this office signs nothing new: {self._found}"
+        """Return why requests are refused now, as a code and a message; None if they are accepted."""
+        if not self._diagnosis.may_promise:
+            return "quarantine", f"this office signs nothing new: {self._diagnosis}"
         if self._was_clock_set():
             return "clock", "its clock has just jumped and is not yet compared with the others; ask again"
         # While the office asks, requests wait: the only peer heard so far may be the faulty one.
@@ -475,17 +490,17 @@ class Node:
         """Stop with an error."""
         if self.host is not None:
             self.host.stop()
-        self._why = self._why or error
+        self._error = self._error or error
         self._ended.set()
 
     def figures(self) -> str:
-        """The metrics in the Prometheus text format."""
+        """Return the metrics in the Prometheus text format."""
         return exposition(figures_of(self.standing(0), self.port, self.events, has_room=self._has_room))
 
     # ---- PortOwner -------------------------------------------------------------------------------
 
     def wake(self) -> None:
-        """A message waits."""
+        """Wake the host, because a message is waiting."""
         if self.host is not None:
             self.host.wake()
 
@@ -519,7 +534,7 @@ class Node:
             if not self._config.waits:
                 self._checks.receive(peer, message)
                 self._begin_if_block_exists()
-                self._tell_day()
+                self._announce_day()
         elif isinstance(message, EndorsementWanted | EndorsementGiven):
             if self.refuses_work() is None:
                 self.endorsing.receive(peer, message)
@@ -527,19 +542,19 @@ class Node:
             self._recovery.receive(peer, message)
 
     def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
-        """A message left."""
+        """Publish on the control socket that a message was sent."""
         sent = Spoke(self.now(), header.instance, header.sequence, kind, header.payload_bytes, receivers)
         self.control.publish_message(sent)
 
     def heard(self, envelope: Envelope) -> None:
-        """A message came."""
+        """Pass a received message to the peer checks and to recovery, and publish its arrival."""
         if not self._config.waits:
             self._checks.heard(envelope)
         self._recovery.heard(envelope.sender)
         self.control.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason: str, /, **facts: str | int) -> None:
-        """A line of the log."""
+        """Write a line to the log."""
         self._log.note(reason, **facts)
 
     # ---- inside ----------------------------------------------------------------------------------
@@ -562,22 +577,25 @@ class Node:
             self.control.submit_postponed()
 
     def _today(self) -> date:
-        """The date in UTC, if the peers confirm the clock; else the calendar's first day."""
+        """Return the date in UTC if the peers confirm the clock, else `date.min`."""
         is_dated = not self._config.waits and self._checks.is_clock_confirmed
         return datetime.fromtimestamp(self.now() // SECOND, UTC).date() if is_dated else date.min
 
-    def _tell_day(self) -> None:
+    def _announce_day(self) -> None:
         """Tell the office a new date. A peer's report comes before its entries, so the date does too."""
         if not self._config.notes_day:
             return
-        if self.host is not None and self._found.may_promise and (today := self._today()) != self._told_day:
-            self._told_day = today
+        if self.host is None or not self._diagnosis.may_promise:
+            return
+        today = self._today()
+        if today != self._announced_day:
+            self._announced_day = today
             self.host.submit(Submitted(today.toordinal(), "", NewDay()), lambda _: None)
 
     def _erase(self) -> None:
-        """Delete the contents of erased deposits, and once those of lost requests. A failure stops the node.
+        """Delete the contents of erased deposits and, once per start, of lost requests. A failure stops the node.
 
-        An idle ledger keeps its day, so the office's own counts too. A wrong clock must not erase anything.
+        The date of an idle ledger does not advance, so the office's own date counts too, if its clock is confirmed.
         """
         try:
             if count := erase_due(self.office, self._config.cipher, self._today()):

@@ -106,7 +106,7 @@ class PeerChecks:
             self._wait_for_renewed_block(members.offices)
         is_outvoted = 2 * sum(peer in members for peer in self._differs_at) >= len(members)
         if is_outvoted and self._is_stopping:
-            raise StatesDiffer(f"{self._me} stops: {self._state_problem()}")
+            raise StatesDiffer(f"{self._me} stops: {self._describe_state_problem()}")
         self._is_stopping = is_outvoted
         outdated = set(filter(self._is_outdated, self.editions))
         # A peer's first report may follow its first frame.
@@ -115,7 +115,7 @@ class PeerChecks:
         self._outdated = outdated
         for peer, height in self._differs_at.items():
             # A peer that is behind cannot compare the newest block.
-            self._port.send(peer, self._report(height))
+            self._port.send(peer, self._build_report(height))
 
     def heard(self, envelope: Envelope) -> None:
         """Note any frame of a peer, before it is answered."""
@@ -129,7 +129,7 @@ class PeerChecks:
             self.editions.pop(peer, None)
         elif is_new or peer not in self.editions or isinstance(envelope.message, Recall):
             self.editions.setdefault(peer, 0)
-            self._port.send(peer, self._report(self.durable_height))
+            self._port.send(peer, self._build_report(self.durable_height))
 
     def receive(self, peer: OfficeId, report: PeerReport) -> None:
         """Compare a peer's report with this office."""
@@ -161,10 +161,10 @@ class PeerChecks:
     def _wait_for_renewed_block(self, members: Sequence[OfficeId]) -> None:
         """An office without blocks waits for every member, because it may be the first to start."""
         self._waited_s += CHECK_EVERY_S
-        silent = [one for one in members if one not in self._heights]
+        silent = [member for member in members if member not in self._heights]
         if silent and self._waited_s < RENEWAL_PATIENCE_S:
             return
-        if any(one in self.editions for one in silent):
+        if any(member in self.editions for member in silent):
             self._renewed_after = 0  # a peer of the first release runs, and reports no height
         elif not silent or self._office.height:
             highest = max(self._heights.values())
@@ -190,15 +190,15 @@ class PeerChecks:
         """Why this office accepts no requests; empty if it does."""
         if self.is_clock_wrong:
             return (
-                f"its clock is {self._clock_error(self._me)} most other offices, and {CLOCK_BOUND_US // SECOND} s are "
+                f"its clock is {self._format_skew(self._me)} most other offices, and {CLOCK_BOUND_US // SECOND} s are "
                 "allowed; it dates no entries until the clocks are corrected"
             )
-        return self._state_problem() if 2 * len(self._differs_at) >= len(self._ahead_us) else ""
+        return self._describe_state_problem() if 2 * len(self._differs_at) >= len(self._ahead_us) else ""
 
     def _is_outdated(self, peer: OfficeId) -> bool:
         return self._office.state.adopted_law is not None and not self.editions.get(peer)
 
-    def _state_problem(self) -> str:
+    def _describe_state_problem(self) -> str:
         problem = (
             f"its state at block {max(self._differs_at.values())} differs from that of "
             f"{', '.join(sorted(self._differs_at))}; compare 'ipchain consortium show' and 'ipchain --version' at "
@@ -209,21 +209,23 @@ class PeerChecks:
     def _compare_clocks(self) -> None:
         clocks = sorted(self._ahead_us.values())
         for office, ahead_us in self._ahead_us.items():
-            near = bisect_right(clocks, ahead_us + CLOCK_BOUND_US) - bisect_left(clocks, ahead_us - CLOCK_BOUND_US)
-            is_wrong = 2 * (len(clocks) - near) > len(clocks) - 1
+            agreeing_clocks = bisect_right(clocks, ahead_us + CLOCK_BOUND_US) - bisect_left(
+                clocks, ahead_us - CLOCK_BOUND_US
+            )
+            is_wrong = 2 * (len(clocks) - agreeing_clocks) > len(clocks) - 1
             if is_wrong and office not in self._wrong_clocks:
                 self._wrong_clocks.add(office)
-                self._log.note("clock-differs", of=office, by=f"{self._clock_error(office)} the others")
+                self._log.note("clock-differs", of=office, by=f"{self._format_skew(office)} the others")
             elif not is_wrong and office in self._wrong_clocks:
                 self._wrong_clocks.remove(office)
                 self._log.note("clock-agrees", of=office)
 
-    def _clock_error(self, office: OfficeId) -> str:
-        errors = (self._ahead_us[office] - other for other in self._ahead_us.values())
+    def _format_skew(self, office: OfficeId) -> str:
+        errors = (self._ahead_us[office] - other_ahead_us for other_ahead_us in self._ahead_us.values())
         error_us = median_low(error for error in errors if abs(error) > CLOCK_BOUND_US)
         return f"{timedelta(seconds=round(abs(error_us) / SECOND))} {'ahead of' if error_us > 0 else 'behind'}"
 
-    def _report(self, height: Height) -> PeerReport:
+    def _build_report(self, height: Height) -> PeerReport:
         return PeerReport(max(0, self._now()), height, self._block_at(height), len(EDITIONS))
 
     def _block_at(self, height: Height) -> Digest:

@@ -103,17 +103,17 @@ class PeerRecovery:
                 self._node.port.opener.restore_latest(peer, proof)
 
     def heard(self, peer: OfficeId) -> None:
-        """A frame of this peer was accepted."""
+        """Store the proof of this peer's latest frame, after one was accepted."""
         if self._file is not None:
             self._file.write(peer, self._node.port.opener.latest_of(peer))
 
     def close(self) -> None:
-        """The node has stopped."""
+        """Close the file of proofs, after the node has stopped."""
         if self._file is not None:
             self._file.close()
 
     def connected(self) -> None:
-        """The port has connected."""
+        """Tell the recovery state machine that the port has connected."""
         self._carry_out(self._machine.connected())
 
     def receive(self, peer: OfficeId, message: Recall | Recalled | StartHints | RecordWanted | RecordGiven) -> None:
@@ -195,9 +195,10 @@ class PeerRecovery:
 
     async def _write_records(self) -> None:
         while True:
-            body, place = await self._given.get(), self._asked_place
-            if await self._in_thread(self._store.repair, place, body):  # it checks the hash
-                self._carry_out(self._machine.record_written(place))
+            body = await self._given.get()
+            position = self._asked_place
+            if await self._in_thread(self._store.repair, position, body):  # it checks the hash
+                self._carry_out(self._machine.record_written(position))
 
     def _in_thread(self, call: Callable[..., Result], *arguments: object) -> asyncio.Future[Result]:
         return asyncio.get_running_loop().run_in_executor(self._thread, call, *arguments)

@@ -15,9 +15,9 @@ from pathlib import Path
 @contextmanager
 def present(data: Path) -> Iterator[None]:
     """Mark the office of this data folder as present. An unusable folder is left for the store to report."""
-    with ExitStack() as held:
+    with ExitStack() as locks:
         with suppress(OSError):
-            held.enter_context(_locked(data if data.exists() else data.parent, fcntl.LOCK_SH))
+            locks.enter_context(_locked(data if data.exists() else data.parent, fcntl.LOCK_SH))
         yield
 
 
@@ -45,6 +45,6 @@ def _locked(folder: Path, operation: int) -> Iterator[None]:
 
 
 def data_option(office: str, data: Path) -> str:
-    """What an advised command needs to reach the office in this folder; empty if that is the default here."""
+    """Return the `--data` option for a suggested command; empty if this folder is the default."""
     is_default = data.absolute() == Path("network", "offices", office, "data").absolute()
     return "" if is_default else f" --data {shlex.quote(str(data.absolute()))}"

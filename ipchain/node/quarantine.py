@@ -25,7 +25,7 @@ from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.office.messages import Relay
 
 HARMLESS: Final[tuple[type[Message], ...]] = (
-    *(said for model in MODELS.values() for said in model.learner_messages),
+    *(message_type for model in MODELS.values() for message_type in model.learner_messages),
     *NODE_MESSAGES,
 )
 """The messages that a quarantined office may send."""
@@ -46,7 +46,7 @@ class LearnerPort:
         self._port = port
 
     def send(self, to: OfficeId, message: Message) -> None:
-        """To one other member, if it promises nothing."""
+        """Send to one peer, unless the message would be a promise."""
         if isinstance(message, HARMLESS):
             self._port.send(to, message)
 
@@ -56,5 +56,5 @@ class LearnerPort:
             self._port.broadcast(message)
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest message that waits."""
+        """Return the next queued message; None if there is none."""
         return self._port.next()

@@ -60,15 +60,15 @@ class MemoryWriter:
             written(None)
             return
 
-        def synced() -> None:
+        def finish_sync() -> None:
             if self._is_paused:
-                self._late = synced
+                self._late = finish_sync
                 return
             self._under_way = None
             self.durable += records
             written(None)
 
-        self._under_way = asyncio.get_running_loop().call_later(self._clock.real_s(self._sync_us), synced)
+        self._under_way = asyncio.get_running_loop().call_later(self._clock.real_s(self._sync_us), finish_sync)
 
     def pause(self) -> None:
         """Hold back finished syncs."""
@@ -77,9 +77,9 @@ class MemoryWriter:
     def resume(self) -> None:
         """Report a sync that finished during the pause."""
         self._is_paused = False
-        late, self._late = self._late, None
-        if late is not None:
-            late()
+        deferred_sync, self._late = self._late, None
+        if deferred_sync is not None:
+            deferred_sync()
 
     def crash(self) -> None:
         """Lose the group that is being written."""
@@ -106,13 +106,13 @@ class StoreWriter:
         """Write and sync in the store's thread, then call `written` on this one."""
         loop = asyncio.get_running_loop()
 
-        def told(done: Future[None]) -> None:
+        def notify_loop(done: Future[None]) -> None:
             loop.call_soon_threadsafe(written, done.exception())
 
-        self._thread.submit(self._append, records).add_done_callback(told)
+        self._thread.submit(self._append, records).add_done_callback(notify_loop)
 
     def _append(self, records: Sequence[Record]) -> None:
-        held = self._store.last
+        last_position = self._store.last
         self._store.append([stored(record) for record in records])
         if self._ledger is not None:
-            self._ledger.entered(held, records)
+            self._ledger.entered(last_position, records)

@@ -44,7 +44,7 @@ FORMAT: Final = 3
 SUFFIX: Final = ".life"
 
 _LENGTH_BYTES: Final = 4
-_SUM_BYTES: Final = 4
+_CHECKSUM_BYTES: Final = 4
 _DIGEST_BYTES: Final = 16
 
 
@@ -71,7 +71,7 @@ class Opening(Struct, frozen=True, array_like=True, tag=231):
 
 
 class Step(Struct, frozen=True, array_like=True, tag=232):
-    """One input and what came of it: a digest for each effect, the signatures made, and those found wrong."""
+    """One input at time `at`, with a digest of each effect, the signatures made, and those rejected (`wrong`)."""
 
     at: Micros
     input: bytes
@@ -91,13 +91,13 @@ class Recorder:
         self._wrong: list[bytes] = []
         self._write(opening)
 
-    def __call__(self, now: Micros, one: Input, effects: Sequence[Effect]) -> None:
+    def __call__(self, now: Micros, office_input: Input, effects: Sequence[Effect]) -> None:
         """Record an input before its effects are carried out."""
         if self._is_over:
             self._signed.clear()
             self._wrong.clear()
             return
-        step = Step(now, packed(one), digests(effects), tuple(self._signed), tuple(self._wrong))
+        step = Step(now, packed(office_input), digests(effects), tuple(self._signed), tuple(self._wrong))
         self._signed.clear()
         self._wrong.clear()
         self._write(step)
@@ -114,17 +114,17 @@ class Recorder:
         """Close the file."""
         os.close(self._file)
 
-    def _write(self, what: Struct) -> None:
+    def _write(self, record: Struct) -> None:
         # One unbuffered write per input, so that it survives a kill.
-        body = encode(what)
-        whole = len(body).to_bytes(_LENGTH_BYTES, "big") + body + _sum(body)
+        body = encode(record)
+        framed = len(body).to_bytes(_LENGTH_BYTES, "big") + body + _compute_checksum(body)
         try:
-            why = "" if os.write(self._file, whole) == len(whole) else "no room for all of it"
+            problem = "" if os.write(self._file, framed) == len(framed) else "no room for all of it"
         except OSError as error:
-            why = error.strerror or str(error)
-        if why:
+            problem = error.strerror or str(error)
+        if problem:
             self._is_over = True  # what is half written is left out by `read`
-            self._ended(why)
+            self._ended(problem)
 
 
 def recorder_in(
@@ -141,9 +141,9 @@ def recorder_in(
     store_height: Height = 0,
     ended: Callable[[str], None] | None = None,
 ) -> Recorder:
-    """Begins a recording in this folder, which it makes. Raises ComputerError.
+    """Begin a recording in this folder, creating the folder if necessary. Raises ComputerError.
 
-    `ended`: see `Recorder`; without it, a recording that cannot go on is a ComputerError then.
+    `ended` is called with the cause if a later write fails. Without it, that failure raises ComputerError.
     """
 
     def stop(why: str) -> None:
@@ -192,19 +192,19 @@ class _WatchedVerifier:
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        holds = self._verifier.verify(office, purpose, statement, signature)
-        if not holds:
+        is_valid = self._verifier.verify(office, purpose, statement, signature)
+        if not is_valid:
             self._wrong.append(question(self._height, office, purpose, statement, signature))
-        return holds
+        return is_valid
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        places = self._verifier.forged(purpose, statement, offices, signatures)
+        forged_indices = self._verifier.forged(purpose, statement, offices, signatures)
         self._wrong += (
-            question(self._height, offices[place], purpose, statement, signatures[place]) for place in places
+            question(self._height, offices[index], purpose, statement, signatures[index]) for index in forged_indices
         )
-        return places
+        return forged_indices
 
     def about(self, height: Height) -> Verifier:
         return _WatchedVerifier(self._verifier.about(height), self._wrong, height)
@@ -214,12 +214,12 @@ class _WatchedVerifier:
 
 
 def question(height: Height, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bytes:
-    """A digest of one signature check; `height` is the block it concerns, 0 for none."""
+    """Return a digest of one signature check; `height` is the block it concerns, 0 for none."""
     return blake2b(encode((height, office, purpose, statement, signature)), digest_size=_DIGEST_BYTES).digest()
 
 
 def digests(effects: Sequence[Effect]) -> tuple[bytes, ...]:
-    """A digest of each effect, its kind included."""
+    """Return a digest of each effect, its kind included."""
     return tuple(
         blake2b(encode((type(effect).__name__, effect)), digest_size=_DIGEST_BYTES).digest() for effect in effects
     )
@@ -231,9 +231,9 @@ _REQUESTS: Final[Any] = reduce(or_, (*_VERBS, ReadBarrier, ConfidentialAction, E
 _REQUEST: Final[msgpack.Decoder[Any]] = msgpack.Decoder(_REQUESTS)
 
 
-def packed(one: Input) -> bytes:
-    """An input as bytes."""
-    match one:
+def packed(office_input: Input) -> bytes:
+    """Encode an input as bytes."""
+    match office_input:
         case Heard(sender, message):
             return encode(("heard", sender, encode(message)))
         case Submitted(legal_day, reference, request):
@@ -245,15 +245,15 @@ def packed(one: Input) -> bytes:
 
 
 @cache
-def _decoder(own: tuple[type[Message], ...]) -> msgpack.Decoder[Message]:
-    return msgpack.Decoder(reduce(or_, own, _MESSAGES))
+def _build_decoder(plugin_messages: tuple[type[Message], ...]) -> msgpack.Decoder[Message]:
+    return msgpack.Decoder(reduce(or_, plugin_messages, _MESSAGES))
 
 
-def unpacked(raw: bytes, own: tuple[type[Message], ...] = ()) -> Input:
-    """The input again; `own` are the messages of a plugin. Raises MsgspecError for anything else."""
+def unpacked(raw: bytes, plugin_messages: tuple[type[Message], ...] = ()) -> Input:
+    """Decode an input, whose message may be one of `plugin_messages`. Raises MsgspecError for anything else."""
     match msgpack.decode(raw):
         case ["heard", str(sender), bytes(message)]:
-            return Heard(OfficeId(sender), _decoder(own).decode(message))
+            return Heard(OfficeId(sender), _build_decoder(plugin_messages).decode(message))
         case ["handed-in", str(reference), bytes(request), int(legal_day)]:
             return Submitted(legal_day, reference, _REQUEST.decode(request))
         case ["rang", str(timer)]:
@@ -265,29 +265,29 @@ def unpacked(raw: bytes, own: tuple[type[Message], ...] = ()) -> Input:
 
 
 def read(path: Path) -> tuple[Opening, Iterator[Step], int]:
-    """The header, the steps and the number of trailing bytes. Raises UsageError, also during iteration.
+    """Return the header, the steps and the number of trailing bytes. Raises UsageError, also during iteration.
 
     Trailing bytes come from an interrupted write or a damaged length.
     """
     raw = path.read_bytes()
-    whole = _bodies(raw)
-    left = len(raw) - sum(_LENGTH_BYTES + len(body) + _SUM_BYTES for body, _ in whole)
-    bodies = iter(whole)
-    first, is_sound = next(bodies, (b"", False))
+    complete_bodies = _split_bodies(raw)
+    trailing_bytes = len(raw) - sum(_LENGTH_BYTES + len(body) + _CHECKSUM_BYTES for body, _ in complete_bodies)
+    bodies = iter(complete_bodies)
+    first_body, is_intact = next(bodies, (b"", False))
     try:
-        opening = msgpack.decode(first, type=Opening)
+        opening = msgpack.decode(first_body, type=Opening)
     except MsgspecError as error:
         raise UsageError(f"{path} is no recording of an office: {error}") from error
     if opening.format != FORMAT:
         raise UsageError(f"{path} has format {opening.format}; this version reads {FORMAT}")
-    if not is_sound:
+    if not is_intact:
         raise UsageError(f"{path} is damaged in its opening: its checksum is another one")
-    return opening, _steps(path, bodies), left
+    return opening, _decode_steps(path, bodies), trailing_bytes
 
 
-def _steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[Step]:
-    for number, (body, is_sound) in enumerate(bodies, 1):
-        if not is_sound:
+def _decode_steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[Step]:
+    for number, (body, is_intact) in enumerate(bodies, 1):
+        if not is_intact:
             raise UsageError(f"{path} is damaged at input {number:,}: its checksum is another one")
         try:
             yield msgpack.decode(body, type=Step)
@@ -295,19 +295,20 @@ def _steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[St
             raise UsageError(f"{path} is damaged at input {number:,}: {error}") from error
 
 
-def _bodies(raw: bytes) -> list[tuple[memoryview, bool]]:
-    """The bodies in a recording, each with whether its checksum is right."""
-    found: list[tuple[memoryview, bool]] = []
-    start, view = 0, memoryview(raw)
+def _split_bodies(raw: bytes) -> list[tuple[memoryview, bool]]:
+    """Split a recording into its bodies, each with whether its checksum is right."""
+    bodies: list[tuple[memoryview, bool]] = []
+    view = memoryview(raw)
+    start = 0
     while start + _LENGTH_BYTES <= len(raw):
         end = start + _LENGTH_BYTES + int.from_bytes(raw[start : start + _LENGTH_BYTES], "big")
-        if end + _SUM_BYTES > len(raw):
+        if end + _CHECKSUM_BYTES > len(raw):
             break
         body = view[start + _LENGTH_BYTES : end]
-        found.append((body, view[end : end + _SUM_BYTES] == _sum(body)))
-        start = end + _SUM_BYTES
-    return found
+        bodies.append((body, view[end : end + _CHECKSUM_BYTES] == _compute_checksum(body)))
+        start = end + _CHECKSUM_BYTES
+    return bodies
 
 
-def _sum(body: bytes | memoryview) -> bytes:
-    return crc32(body).to_bytes(_SUM_BYTES, "big")
+def _compute_checksum(body: bytes | memoryview) -> bytes:
+    return crc32(body).to_bytes(_CHECKSUM_BYTES, "big")

@@ -25,31 +25,37 @@ CORRECT: Final = "stop all offices, run 'ipchain consortium renew FILE --after {
 
 def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
     """Raise ComputerError if a change has no effect on the ledger, or lies before a block that the old key signed."""
-    reached = [one for one in keys.renewals if one.after <= office.height]
-    in_file, on_ledger = _with(keys.began, reached), _with(office.keys, reached)
-    for one in reached:
-        member, role = one.signed.change.office, one.signed.change.role
-        is_recent = one.after + RECENT_BLOCKS >= office.height
-        if is_recent and in_file.key_at(member, role, one.after + 1) != on_ledger.key_at(member, role, one.after + 1):
+    reached = [renewal for renewal in keys.renewals if renewal.after <= office.height]
+    in_file, on_ledger = _apply_renewals(keys.began, reached), _apply_renewals(office.keys, reached)
+    for renewal in reached:
+        member, role = renewal.signed.change.office, renewal.signed.change.role
+        is_recent = renewal.after + RECENT_BLOCKS >= office.height
+        if is_recent and in_file.key_at(member, role, renewal.after + 1) != on_ledger.key_at(
+            member, role, renewal.after + 1
+        ):
             raise ComputerError(
                 f"the ledger has changed the {role.value} key of {member}, and the consortium file lacks that change. "
                 f"Take the file from before its last renewal, renew it with {member}-{role.value}-after-*.yaml, and "
                 "then make the new change again"
             )
-    ended = [one.after for one in reached if one.signed.change.role is KeyRole.CONSENSUS and not one.begins_epoch]
-    if ended and model.proves:
-        for height in range(office.height, max(ended[-1], office.height - RECENT_BLOCKS), -1):
+    end_heights = [
+        renewal.after
+        for renewal in reached
+        if renewal.signed.change.role is KeyRole.CONSENSUS and not renewal.begins_epoch
+    ]
+    if end_heights and model.proves:
+        for height in range(office.height, max(end_heights[-1], office.height - RECENT_BLOCKS), -1):
             if not _is_proven(office, height):
                 raise ComputerError(
-                    f"block {height:,} is signed with a key that the consortium file ends after block {ended[-1]:,}; "
-                    + CORRECT.format(office.height)
+                    f"block {height:,} is signed with a key that the consortium file ends "
+                    f"after block {end_heights[-1]:,}; " + CORRECT.format(office.height)
                 )
 
 
-def _with(history: KeyHistory, renewals: Sequence[Renewal]) -> KeyHistory:
-    """A change that the history has already, or does not allow, changes nothing."""
-    for one in renewals:
-        history, _ = changed(history, one.signed, one.after, one.after + 1)
+def _apply_renewals(history: KeyHistory, renewals: Sequence[Renewal]) -> KeyHistory:
+    """Apply the renewals to a key history, ignoring any that it already has or does not allow."""
+    for renewal in renewals:
+        history, _ = changed(history, renewal.signed, renewal.after, renewal.after + 1)
     return history
 
 

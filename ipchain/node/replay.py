@@ -39,7 +39,8 @@ from ipchain.scenario_driver.office_setup import config_at_start, office_configs
 class Difference:
     """The first input after which the office did not do what was recorded.
 
-    `place` is that of the first effect that differs, from 1; `effects` are those of now.
+    `place` is the position of the first effect that differs, from 1. `recorded` is the number of recorded effects,
+    and `effects` are those of the replay.
     """
 
     number: int
@@ -66,66 +67,78 @@ class Replayed:
 
 def replay(path: Path, model: str = "") -> Replayed:
     """Replay a recording, with `model` in place of its protocol. Raises UsageError for any other file."""
-    opening, steps, left = read(path)
+    opening, steps, trailing_bytes = read(path)
     recorded_keys = _RecordedSigner(opening.office)
-    first = next(steps, None)
-    if first is None:
-        return Replayed(opening, 0, 0, None, left)
+    first_step = next(steps, None)
+    if first_step is None:
+        return Replayed(opening, 0, 0, None, trailing_bytes)
     # Signatures made or rejected during construction are stored with the first input.
-    recorded_keys.remember(first)
+    recorded_keys.remember(first_step)
     try:
-        scenario = _scenario(opening, model)
-        office = _office(opening, scenario, recorded_keys)
+        scenario = _load_scenario(opening, model)
+        office = _build_office(opening, scenario, recorded_keys)
     except (MsgspecError, EncodingError, KeyError) as error:
         raise UsageError(f"{path} is damaged in its opening: {error}") from error
     inputs = effects = 0
-    own = tuple(kind.message for kind in kinds_of(scenario.consensus.name))
-    for number, step in enumerate(chain([first], steps), 1):
+    message_types = tuple(kind.message for kind in kinds_of(scenario.consensus.name))
+    for number, step in enumerate(chain([first_step], steps), 1):
         if number > 1:
             recorded_keys.remember(step)
         try:
-            one = unpacked(step.input, own)
+            office_input = unpacked(step.input, message_types)
         except (MsgspecError, EncodingError) as error:
             raise UsageError(f"{path} is damaged at input {number:,}: {error}") from error
-        done = give(office, step.at, one)
-        place = _first_difference(step.effects, digests(done))
-        if place is not None:
-            return Replayed(opening, inputs, effects, Difference(number, step.at, one, place, len(step.effects), done))
-        inputs, effects = number, effects + len(done)
-    return Replayed(opening, inputs, effects, None, left)
+        replayed_effects = give(office, step.at, office_input)
+        position = _find_first_difference(step.effects, digests(replayed_effects))
+        if position is not None:
+            return Replayed(
+                opening,
+                inputs,
+                effects,
+                Difference(number, step.at, office_input, position, len(step.effects), replayed_effects),
+            )
+        inputs, effects = number, effects + len(replayed_effects)
+    return Replayed(opening, inputs, effects, None, trailing_bytes)
 
 
-def _first_difference(recorded: Sequence[bytes], now: Sequence[bytes]) -> int | None:
-    if recorded == now:
+def _find_first_difference(recorded: Sequence[bytes], replayed: Sequence[bytes]) -> int | None:
+    if recorded == replayed:
         return None
-    same = (place for place, (one, other) in enumerate(zip(recorded, now, strict=False), 1) if one != other)
-    return next(same, min(len(recorded), len(now)) + 1)
+    differences = (
+        position
+        for position, (expected, actual) in enumerate(zip(recorded, replayed, strict=False), 1)
+        if expected != actual
+    )
+    return next(differences, min(len(recorded), len(replayed)) + 1)
 
 
-def _scenario(opening: Opening, model: str) -> Scenario:
-    """A recording carries no code: the files of plugins are those of the working folder, if they are allowed."""
+def _load_scenario(opening: Opening, model: str) -> Scenario:
+    """Load the recorded scenario. A recording has no code, so plugins come from the working folder, if allowed."""
     name, source = opening.scenario_name, opening.scenario_source
-    found = structs.replace(in_code(source), name=name, path=name)
+    scenario_source = structs.replace(in_code(source), name=name, path=name)
     if b"\nplugins:" in source:
-        recorded = load(found, allow_large=True)
+        recorded = load(scenario_source, allow_large=True)
     else:
         recorded = load_as_played(ScenarioText(name, name, source, allow_large=True))
     if not model:
         return recorded
-    own = load(found, overrides=(f"consensus.model={model}",), allow_large=True).consensus
-    if own.model != recorded.consensus.model:
-        raise UsageError(f"this office ran {recorded.consensus.model}, and {own.name} is no variant of it")
-    return replace(recorded, consensus=replace(recorded.consensus, plugin=own.plugin))
+    variant = load(scenario_source, overrides=(f"consensus.model={model}",), allow_large=True).consensus
+    if variant.model != recorded.consensus.model:
+        raise UsageError(f"this office ran {recorded.consensus.model}, and {variant.name} is no variant of it")
+    return replace(recorded, consensus=replace(recorded.consensus, plugin=variant.plugin))
 
 
-def _office(opening: Opening, scenario: Scenario, recorded_keys: "_RecordedSigner") -> Office:
+def _build_office(opening: Opening, scenario: Scenario, recorded_keys: "_RecordedSigner") -> Office:
     signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
     office_config = office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:
-        known = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
-        office_config = replace(office_config, keys=known.began, renewals=known.renewals, ring=known.ring, schema=None)
+        event_keys = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
         office_config = replace(
-            office_config, consensus_ring=known.consensus_ring if MODELS[scenario.consensus.model].turns_keys else None
+            office_config, keys=event_keys.began, renewals=event_keys.renewals, ring=event_keys.ring, schema=None
+        )
+        office_config = replace(
+            office_config,
+            consensus_ring=event_keys.consensus_ring if MODELS[scenario.consensus.model].turns_keys else None,
         )
     elif office_config.ring is not None:
         office_config = replace(
@@ -185,9 +198,9 @@ class _RecordedSigner:
         self._wrong.update(step.wrong)
 
     def sign(self, _purpose: str, _statement: bytes) -> Signature:
-        """The next signature; nothing where none was made, which then shows as a difference."""
+        """Return the next recorded signature; empty if none was made, which then shows as a difference."""
         return Signature(self._signed.popleft() if self._signed else b"")
 
     def about(self, _height: Height) -> "_RecordedSigner":
-        """Itself: it has the signatures in their order."""
+        """Return this signer: the recorded signatures are in order, whatever their height."""
         return self

@@ -39,13 +39,13 @@ TURN_S: Final = 0.0001
 @contextmanager
 def configure_process() -> Iterator[None]:
     """Tune thread switching and garbage collection for a process that runs only one node; restore both afterwards."""
-    before = sys.getswitchinterval()
+    previous_interval = sys.getswitchinterval()
     sys.setswitchinterval(TURN_S)
     try:
         with gc_reduced():
             yield
     finally:
-        sys.setswitchinterval(before)
+        sys.setswitchinterval(previous_interval)
 
 
 async def run_node(
@@ -58,7 +58,7 @@ async def run_node(
     """
     latest: Node | None = None
 
-    def opened(node: Node) -> None:
+    def on_opened(node: Node) -> None:
         nonlocal latest
         ready(node)
         # A request to stop may have reached the previous node while it was closing.
@@ -68,7 +68,7 @@ async def run_node(
 
     while True:
         with suppress(ClockWasSet, StoreRolledBack, StoreRepaired, RecordDamaged):
-            await _run_once(config, identity, log, opened, is_new=is_new)
+            await _run_once(config, identity, log, on_opened, is_new=is_new)
             return
         is_new = False
 
@@ -80,21 +80,21 @@ async def _run_once(
     thread = ThreadPoolExecutor(1, "store")
     opened, instances = await loop.run_in_executor(thread, _open, config, identity, is_new)
     log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=instances.current)
-    is_sound = True
+    may_close = True
     try:
         await _probe_broker(config, log)
         if not opened.found.may_promise:
             log.note("quarantine", found=str(opened.found))
-        office = Node(config, opened, instances, thread, log)
-        ready(office)
-        await office.run()
+        node = Node(config, opened, instances, thread, log)
+        ready(node)
+        await node.run()
     except StoreRolledBack as error:
         log.note(
             "set-back", peer=error.proof.peer, heard=error.proof.heard, held=opened.store.last, why=error.proof.why
         )
-        is_sound = False  # a store that cannot be marked has failed
+        may_close = False  # a store that cannot be marked has failed
         await loop.run_in_executor(thread, opened.store.mark_rolled_back, str(error))
-        is_sound = True
+        may_close = True
         raise
     except StoreRepaired:
         log.note("mended")
@@ -106,7 +106,9 @@ async def _run_once(
             f"block {error.height} replays to another state under the consortium file's law "
             f"({edition_of(config.scenario.law)}) and rules; use the consortium file that this ledger began with"
         )
-        if config.keys and config.keys.renewals and (after := config.keys.renewals[-1].after) < error.height:
+        renewals = config.keys.renewals if config.keys else ()
+        if renewals and renewals[-1].after < error.height:
+            after = renewals[-1].after
             why = (
                 f"the consortium file changes a key after block {after}; if the ledger was longer by then, "
                 f"{CORRECT.format('LAST-BLOCK')}. Otherwise, {why}"
@@ -117,20 +119,20 @@ async def _run_once(
         log.note("record-damaged", why=str(error))
         raise
     except Exception as error:
-        is_sound = not isinstance(error, StorageStopped)
+        may_close = not isinstance(error, StorageStopped)
         log.note("failed", error=type(error).__name__, why=str(error))
         raise
     finally:
-        if is_sound:
+        if may_close:
             await loop.run_in_executor(thread, opened.store.close)
             thread.shutdown()
     log.note("stopped")
 
 
 def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, Instances]:  # noqa: FBT001 - by place, for an executor
-    def reach(place: str) -> None:
+    def reach(failpoint_name: str) -> None:
         if config.failpoint is not None:
-            config.failpoint.reach(place)
+            config.failpoint.reach(failpoint_name)
 
     reach("before-open-store")
     if is_new:

@@ -36,49 +36,51 @@ _KEYLESS: Final[Mapping[str, str]] = {
 }
 """By the role of a key that was revoked and not replaced."""
 
-_NONE: Final[Labels] = {}
+_NO_LABELS: Final[Labels] = {}
 _ESCAPES: Final = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
 
 
 def figures_of(status: NodeStatus, port: MqttPort, events: Counter[str], *, has_room: bool) -> tuple[Figure, ...]:
-    """All metrics of a node."""
+    """Collect all metrics of a node."""
 
-    def one(value: int) -> tuple[tuple[Labels, int]]:
-        return ((_NONE, value),)
+    def single(value: int) -> tuple[tuple[Labels, int]]:
+        return ((_NO_LABELS, value),)
 
     refused = [({"reason": reason, "peer": peer or ""}, count) for (reason, peer), count in port.refused.items()]
     dropped = [({"peer": peer, "class": traffic.value}, count) for (peer, traffic), count in port.dropped.items()]
-    happened = [({"event": kind}, count) for kind, count in events.items()]
+    event_counts = [({"event": kind}, count) for kind, count in events.items()]
     unsendable = [({"kind": kind}, count) for kind, count in port.unsendable.items()]
     return (
-        Figure("height", "gauge", "Blocks on the ledger of this office.", one(status.height)),
-        Figure("round", "gauge", "Term or view of its core.", one(status.round)),
-        Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", one(status.waiting)),
-        Figure("may_vote", "gauge", "0 in quarantine.", one(status.may_vote)),
-        Figure("connected", "gauge", "1 while connected to the broker.", one(port.is_connected)),
-        Figure("heard", "gauge", "1 while enough peers accept its messages.", one(status.is_heard)),
-        Figure("certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", one(status.certificate_expires_s)),
-        Figure("has_room", "gauge", "0 when the disk has little room left.", one(has_room)),
-        Figure("deposits_whole", "gauge", "0 while a deposit is missing or damaged.", one(not status.deposits)),
-        Figure("keeps_up", "gauge", "0 while overloaded.", one(port.keeps_up)),
-        Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", one(port.round_us)),
-        Figure("waiting_messages", "gauge", "Messages that wait to be dealt with.", one(port.waiting)),
-        Figure("connections_total", "counter", "How often it connected.", one(port.connections)),
-        Figure("events_total", "counter", "What happened, by kind of event.", happened),
+        Figure("height", "gauge", "Blocks on the ledger of this office.", single(status.height)),
+        Figure("round", "gauge", "Term or view of its core.", single(status.round)),
+        Figure("waiting_entries", "gauge", "Entries that are not on the ledger.", single(status.waiting)),
+        Figure("may_vote", "gauge", "0 in quarantine.", single(status.may_vote)),
+        Figure("connected", "gauge", "1 while connected to the broker.", single(port.is_connected)),
+        Figure("heard", "gauge", "1 while enough peers accept its messages.", single(status.is_heard)),
+        Figure(
+            "certificate_expiry_seconds", "gauge", "Unix time; 0 without TLS.", single(status.certificate_expires_s)
+        ),
+        Figure("has_room", "gauge", "0 when the disk has little room left.", single(has_room)),
+        Figure("deposits_whole", "gauge", "0 while a deposit is missing or damaged.", single(not status.deposits)),
+        Figure("keeps_up", "gauge", "0 while overloaded.", single(port.keeps_up)),
+        Figure("echo_us", "gauge", "Round trip to the broker in microseconds.", single(port.round_us)),
+        Figure("waiting_messages", "gauge", "Messages that wait to be dealt with.", single(port.waiting)),
+        Figure("connections_total", "counter", "How often it connected.", single(port.connections)),
+        Figure("events_total", "counter", "What happened, by kind of event.", event_counts),
         Figure("refused_frames_total", "counter", "Rejected frames, by reason and sender.", refused),
         Figure("dropped_messages_total", "counter", "Messages dropped from a full inbox.", dropped),
-        Figure("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", one(port.unsaid)),
+        Figure("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.unsaid)),
         Figure("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
     )
 
 
-def exposition(figures: Iterable[Figure]) -> str:
-    """The text format of Prometheus, version 0.0.4."""
-    return "".join(f"{line}\n" for figure in figures for line in _lines(figure))
+def exposition(metrics: Iterable[Figure]) -> str:
+    """Format metrics in the text format of Prometheus, version 0.0.4."""
+    return "".join(f"{line}\n" for metric in metrics for line in _format_metric(metric))
 
 
 def ailment(status: NodeStatus) -> str:
-    """Why the office is unhealthy; empty if it is healthy."""
+    """Say why the office is unhealthy; empty if it is healthy."""
     if status.certificate_expires_s and (expiry := Expiry.at_second(status.certificate_expires_s)).has_passed:
         return f"its TLS certificate {expiry}; {RENEW}, and copy the new one to the office"
     if status.disagreement:
@@ -105,20 +107,20 @@ def ailment(status: NodeStatus) -> str:
     return status.deposits
 
 
-def _lines(figure: Figure) -> Iterator[str]:
-    yield f"# HELP ipchain_{figure.name} {figure.help}"
-    yield f"# TYPE ipchain_{figure.name} {figure.kind}"
-    for labels, value in figure.values:
-        inside = ",".join(f'{name}="{text.translate(_ESCAPES)}"' for name, text in labels.items())
-        yield f"ipchain_{figure.name}{{{inside}}} {value:d}" if inside else f"ipchain_{figure.name} {value:d}"
+def _format_metric(metric: Figure) -> Iterator[str]:
+    yield f"# HELP ipchain_{metric.name} {metric.help}"
+    yield f"# TYPE ipchain_{metric.name} {metric.kind}"
+    for labels, value in metric.values:
+        label_text = ",".join(f'{name}="{text.translate(_ESCAPES)}"' for name, text in labels.items())
+        yield f"ipchain_{metric.name}{{{label_text}}} {value:d}" if label_text else f"ipchain_{metric.name} {value:d}"
 
 
 ADDRESS: Final = "127.0.0.1"
 HOSTS: Final = frozenset({"127.0.0.1", "localhost"})
 
-_MOST_BYTES: Final = 8192
-_MOST_CLIENTS: Final = 64
-_PATIENCE_S: Final = 5
+_MAX_REQUEST_BYTES: Final = 8192
+_MAX_CLIENTS: Final = 64
+_TIMEOUT_S: Final = 5
 _TEXT: Final = "text/plain; version=0.0.4; charset=utf-8"
 _REASONS: Final = {
     200: "OK",
@@ -139,21 +141,21 @@ class StatusPage:
         self._figures = figures
         self._ailment = ailment
         self._fail = fail
-        self._connections = Connections(_MOST_CLIENTS)
+        self._connections = Connections(_MAX_CLIENTS)
         self._server: asyncio.Server | None = None
 
     async def open(self, port: int) -> int:
-        """Listen there; 0 lets the system choose. Returns the port. Raises ComputerError."""
+        """Listen on this port, or on one that the system chooses if it is 0. Returns the port. Raises ComputerError."""
         try:
             self._server = await asyncio.start_server(
-                self._serve, ADDRESS, port, limit=_MOST_BYTES, backlog=ACCEPTS_A_TURN
+                self._serve, ADDRESS, port, limit=_MAX_REQUEST_BYTES, backlog=ACCEPTS_A_TURN
             )
             let_many_wait(self._server)
         except (OSError, OverflowError) as error:
             why = getattr(error, "strerror", "") or error
             raise ComputerError(f"cannot open the status page on port {port}: {why}") from error
-        number: int = self._server.sockets[0].getsockname()[1]
-        return number
+        bound_port: int = self._server.sockets[0].getsockname()[1]
+        return bound_port
 
     def close(self) -> None:
         """Stop listening."""
@@ -164,12 +166,12 @@ class StatusPage:
         """Answer one request and close the connection."""
         self._connections.use(writer.transport)
         try:
-            async with asyncio.timeout(_PATIENCE_S):
-                asked = await reader.readuntil(b"\r\n\r\n")
-                status, kind, body = self.answer(asked.decode("latin-1"))
+            async with asyncio.timeout(_TIMEOUT_S):
+                request_head = await reader.readuntil(b"\r\n\r\n")
+                status, content_type, body = self.answer(request_head.decode("latin-1"))
                 content = body.encode()
                 head = (
-                    f"HTTP/1.1 {status} {_REASONS[status]}\r\nContent-Type: {kind}\r\n"
+                    f"HTTP/1.1 {status} {_REASONS[status]}\r\nContent-Type: {content_type}\r\n"
                     f"Content-Length: {len(content)}\r\n"
                     "X-Content-Type-Options: nosniff\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n"
                 )
@@ -183,11 +185,14 @@ class StatusPage:
             self._connections.forget(writer.transport)
             writer.close()
 
-    def answer(self, asked: str) -> tuple[int, str, str]:
-        """Status, content type and content for the head of a request."""
-        first, *rest = asked.split("\r\n")
-        words = first.split(" ")
-        headers = {name.strip().lower(): value.strip() for name, _, value in (line.partition(":") for line in rest)}
+    def answer(self, request_head: str) -> tuple[int, str, str]:
+        """Return the status, content type and content of the response to a request."""
+        request_line, *header_lines = request_head.split("\r\n")
+        words = request_line.split(" ")
+        headers = {}
+        for line in header_lines:
+            name, _, value = line.partition(":")
+            headers[name.strip().lower()] = value.strip()
         if len(words) != 3:
             return 400, _TEXT, "this is no request\n"
         if headers.get("host", "").rpartition(":")[0] not in HOSTS and headers.get("host") not in HOSTS:
@@ -197,10 +202,10 @@ class StatusPage:
         if words[1] == "/metrics":
             return 200, _TEXT, self._figures()
         if words[1] == "/health":
-            ailment = self._ailment()
+            problem = self._ailment()
             return (
-                (503 if ailment else 200),
+                (503 if problem else 200),
                 "application/json",
-                json.dumps({"well": not ailment, "why": ailment}) + "\n",
+                json.dumps({"well": not problem, "why": problem}) + "\n",
             )
         return 404, _TEXT, "there are /metrics and /health\n"

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Coroutine, Iterable
 from typing import Final
 
-_AGAIN_AFTER_S: Final = 0.1
+_CANCEL_AGAIN_AFTER_S: Final = 0.1
 
 
 async def run_until_one_ends(*coroutines: Coroutine[None, None, None]) -> None:
@@ -26,11 +26,11 @@ async def end(tasks: Iterable[asyncio.Future[None]]) -> None:
     Cancellation is repeated: before Python 3.12, `asyncio.wait_for`, which the MQTT client uses, swallows a
     cancellation that coincides with its result.
     """
-    left = set(tasks)
-    while left:
-        for task in left:
+    pending = set(tasks)
+    while pending:
+        for task in pending:
             task.cancel()
-        done, left = await asyncio.wait(left, timeout=_AGAIN_AFTER_S)
+        done, pending = await asyncio.wait(pending, timeout=_CANCEL_AGAIN_AFTER_S)
         for task in done:
             if not task.cancelled():
                 task.exception()  # retrieved, so that asyncio does not log it

@@ -54,33 +54,37 @@ class Site:
 
 
 def with_test_keys(folder: Path, network: str, scenario: Scenario) -> ConsortiumFile:
-    """The consortium that plays this scenario, all on this computer, with keys that no passphrase protects."""
+    """Build the consortium that runs this scenario on this computer, with keys that no passphrase protects."""
     members: dict[OfficeId, PublicKeys] = {}
     for office in scenario.offices:
         keys = keys_of(folder, office.code)
         card = read_card(keys / CARD) if (keys / CARD).exists() else make_keys(keys, network, office.code, None)
         members[office.code] = card.keys
-    made = consortium_of(network, scenario, members)
+    consortium = consortium_of(network, scenario, members)
     if (folder / CONSORTIUM).exists():
         # A network keeps the law that it began with, whatever the office files say today.
-        began = read_consortium(folder / CONSORTIUM).scenario
-        same, edition = made.scenario, max(edition_of(began.law), EDITION_2026)
+        original = read_consortium(folder / CONSORTIUM).scenario
+        under_original_law = consortium.scenario
+        edition = max(edition_of(original.law), EDITION_2026)
         if edition in scenario.older_editions:
-            same = consortium_of(network, under_older_law(scenario, edition), members).scenario
-        if _settings(began) == _settings(same) and made.scenario.law in {began.law, installed_law(members)}:
-            return replace(made, scenario=began)
-    return made
+            under_original_law = consortium_of(network, under_older_law(scenario, edition), members).scenario
+        if _extract_settings(original) == _extract_settings(under_original_law) and consortium.scenario.law in {
+            original.law,
+            installed_law(members),
+        }:
+            return replace(consortium, scenario=original)
+    return consortium
 
 
-def _settings(scenario: Scenario) -> object:
-    """The parts of a scenario that identify a network, without its law and its wording."""
+def _extract_settings(scenario: Scenario) -> object:
+    """Return the parts of a scenario that identify a network, without its law and its wording."""
     offices = [(office.code, office.weight, office.review_us) for office in scenario.offices]
     steps = [step.act for step in scenario.steps]
     return scenario.name, scenario.seed, offices, scenario.consensus, scenario.governance, steps
 
 
 def keys_of(folder: Path, office: OfficeId) -> Path:
-    """Where an office of a network on one computer has its keys."""
+    """Return the folder with an office's keys, in a network that runs on one computer."""
     return folder / "offices" / office / "keys"
 
 
@@ -110,12 +114,12 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
             f"there is no network in {folder} yet; create one: ipchain network up SCENARIO{folder_option(folder)}"
         )
     regions = regions_of(before.offices, site.apart) if site.apart else before.regions
-    before_them = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
-    ports = before_them if site.port is None else itertools.count(site.port)
+    previous_ports = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
+    ports = previous_ports if site.port is None else itertools.count(site.port)
     state = msgspec.structs.replace(
         before,
         address=site.address or before.address,
-        listen=site.listen or _listen_address(site.address) or before.listen,
+        listen=site.listen or _choose_listen_address(site.address) or before.listen,
         make=site.make or before.make,
         regions=tuple(msgspec.structs.replace(region, port=port) for region, port in zip(regions, ports, strict=False)),
     )
@@ -124,22 +128,22 @@ def set_up(folder: Path, consortium: ConsortiumFile | None, site: Site) -> Netwo
             f"the broker of {folder} runs and cannot change its address; "
             f"end it first with 'ipchain network down{folder_option(folder)}'"
         )
-    here_alone = is_loopback(state.address) and is_loopback(state.listen)
-    if not here_alone and any(keys_of(folder, office).exists() for office in state.offices):
+    is_local_only = is_loopback(state.address) and is_loopback(state.listen)
+    if not is_local_only and any(keys_of(folder, office).exists() for office in state.offices):
         raise UsageError(
             f"the keys in {folder} are test keys, which work on this computer only, not on {state.address}; "
             "let every office make its own ('ipchain node keygen') and give --consortium FILE"
         )
-    moved = (state.address, state.listen) != (before.address, before.listen)
+    has_moved = (state.address, state.listen) != (before.address, before.listen)
     for region in state.regions:
-        issue_credentials(folder, state.plan(region), state.address, home=region.name, renew_broker=moved)
+        issue_credentials(folder, state.plan(region), state.address, home=region.name, renew_broker=has_moved)
     if consortium is not None:
         write_consortium(folder / CONSORTIUM, consortium)
     return state
 
 
-def _listen_address(address: str | None) -> str | None:
-    """The address to listen on for a public address.
+def _choose_listen_address(address: str | None) -> str | None:
+    """Return the address to listen on for a public address.
 
     A name gets the wildcard address. It may resolve to a gateway or to IPv6, and many computers resolve their own name
     to loopback.
@@ -155,25 +159,28 @@ def _listen_address(address: str | None) -> str | None:
 
 
 def regions_of(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) -> tuple[Region, ...]:
-    """One broker for each group that is to have its own, and the first one for all others. Raises UsageError."""
+    """Plan one broker for each group in `apart`, after a first one for all other offices. Raises UsageError."""
     named = [office for group in apart for office in group]
-    if strangers := sorted(set(named) - set(offices)):
-        raise UsageError(f"{strangers[0]} is not a member of this network; it has {', '.join(offices)}")
+    if non_members := sorted(set(named) - set(offices)):
+        raise UsageError(f"{non_members[0]} is not a member of this network; it has {', '.join(offices)}")
     if len(set(named)) < len(named):
         raise UsageError("an office has one broker; name it in one --region alone")
     others = tuple(office for office in offices if office not in named)
-    groups = [group for group in (others, *(tuple(group) for group in apart)) if group]
-    return tuple(Region(BROKER if at == 1 else f"{BROKER}-{at}", group, 0) for at, group in enumerate(groups, start=1))
+    groups = [tuple(group) for group in (others, *apart) if group]
+    return tuple(
+        Region(BROKER if number == 1 else f"{BROKER}-{number}", group, 0)
+        for number, group in enumerate(groups, start=1)
+    )
 
 
 def _check_same_consortium(folder: Path, consortium: ConsortiumFile) -> None:
     if not (folder / CONSORTIUM).exists():
         return
-    there = read_consortium(folder / CONSORTIUM)
+    existing = read_consortium(folder / CONSORTIUM)
     # Accept the same consortium with further key changes; one with fewer would bring old keys back.
-    is_later = consortium.changes[: len(there.changes)] == there.changes
-    if not is_later or replace(consortium, changes=there.changes).fingerprint != there.fingerprint:
+    is_later = consortium.changes[: len(existing.changes)] == existing.changes
+    if not is_later or replace(consortium, changes=existing.changes).fingerprint != existing.fingerprint:
         raise UsageError(
-            f"{folder} has another consortium already ('{there.scenario.name}', {', '.join(there.members)}); "
+            f"{folder} has another consortium already ('{existing.scenario.name}', {', '.join(existing.members)}); "
             "name another folder with --folder, or leave the scenario out to bring that one up"
         )

@@ -1,4 +1,4 @@
-"""The token and the address of an office's gateway, and the start of one gateway for each office of a network."""
+"""Starts one gateway for each office of a network, and stores each gateway's token and address."""
 
 import re
 import socket
@@ -26,12 +26,12 @@ _POLL_S: Final = 0.05
 
 
 def token_in(file: Path) -> str:
-    """The token in a private file, which is made if it is missing. Raises UsageError, ComputerError."""
+    """Read the token from a private file, creating the file if it is missing. Raises UsageError, ComputerError."""
     try:
         if not file.exists():
             put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
-        if exposed := exposure_of(file):
-            raise UsageError(exposed)
+        if problem := exposure_of(file):
+            raise UsageError(problem)
         token = text_in(file.read_bytes()).strip()
     except OSError as error:
         raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
@@ -53,12 +53,12 @@ def publish_address(home: Path, listening: socket.socket) -> str:
 
 
 def gateway_of(office: OfficeId) -> str:
-    """The name of an office's gateway among the processes of a network."""
+    """Return the name of an office's gateway among the processes of a network."""
     return f"gateway-{office}"
 
 
 def address_of(folder: Path, office: OfficeId) -> str:
-    """Where the office's gateway last listened; empty if it never did."""
+    """Return the address at which the office's gateway last listened; empty if it never did."""
     try:
         return (folder / "offices" / office / ADDRESS).read_text(encoding="utf-8", errors="replace").strip()
     except FileNotFoundError:
@@ -70,11 +70,12 @@ def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
     logs = {}
     for office in state.offices:
         if not runs(state, gateway_of(office)):
-            home, port = folder.absolute() / "offices" / office, _free_port(address_of(folder, office))
+            home = folder.absolute() / "offices" / office
+            port = _choose_port(address_of(folder, office))
             (home / ADDRESS).unlink(missing_ok=True)
-            words = ("gateway", office, "--folder", str(home), "--listen", LOOPBACK, "--port", str(port))
+            arguments = ("gateway", office, "--folder", str(home), "--listen", LOOPBACK, "--port", str(port))
             logs[office] = home / "gateway.log"
-            state = start_listed(folder, state, gateway_of(office), words, logs[office])
+            state = start_listed(folder, state, gateway_of(office), arguments, logs[office])
     deadline = time.monotonic() + _TIMEOUT_S
     for office, log in logs.items():
         while not address_of(folder, office):
@@ -86,9 +87,10 @@ def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
     return state
 
 
-def _free_port(address: str) -> int:
+def _choose_port(address: str) -> int:
+    """Return the port of this address if it is free, else 0, which lets the system choose."""
     try:
-        with socket.create_server((LOOPBACK, int(address.rpartition(":")[2]))) as free:
-            return int(free.getsockname()[1])
+        with socket.create_server((LOOPBACK, int(address.rpartition(":")[2]))) as server:
+            return int(server.getsockname()[1])
     except (OSError, ValueError, OverflowError):
         return 0

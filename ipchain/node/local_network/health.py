@@ -34,7 +34,7 @@ Statuses = Mapping[OfficeId, NodeStatus | None]
 
 
 def statuses_of(folder: Path, state: NetworkState) -> Statuses:
-    """The status of every office that should be running; None for one that does not answer."""
+    """Return the status of every office that should be running; None for one that does not answer."""
     local = office_statuses(folder, state)
     statuses = {
         office: status
@@ -42,24 +42,28 @@ def statuses_of(folder: Path, state: NetworkState) -> Statuses:
         if status or office in state.processes or is_present(data_of(folder, office)) or had_store(folder, office)
     }
     for region in state.regions:
-        elsewhere = {one for one in map(OfficeId, region.offices) if not (local[one] or runs(state, one))}
-        if elsewhere:
+        remote_offices = {
+            office for office in map(OfficeId, region.offices) if not (local[office] or runs(state, office))
+        }
+        if remote_offices:
             with suppress(OSError), connect_as_operator(folder, state, region) as connection:
-                statuses |= _reports(connection, state.network, elsewhere)
+                statuses |= _await_reports(connection, state.network, remote_offices)
     if statuses and not has_test_keys(folder, state):
         # A restarted broker forgets which offices have run. Once one does, all should.
         return {office: statuses.get(office) for office in state.offices}
     return statuses
 
 
-def _reports(connection: ProbeConnection, network: str, offices: set[OfficeId]) -> Statuses:
+def _await_reports(connection: ProbeConnection, network: str, offices: set[OfficeId]) -> Statuses:
     """Wait for a new report from each of these offices of which the broker retains an old one."""
     senders = {status_topic(network, office): office for office in offices}
     reports: dict[OfficeId, NodeStatus | None] = {}
     connection.subscribe(status_topic(network, "+"))
     # Our own message arrives behind the retained ones, and marks their end.
-    connection.publish(marker := status_topic(network, OPERATOR), b"")
-    has_retained, deadline = False, time.monotonic() + 2.5 * REPORT_EVERY_S
+    marker = status_topic(network, OPERATOR)
+    connection.publish(marker, b"")
+    has_retained = False
+    deadline = time.monotonic() + 2.5 * REPORT_EVERY_S
     with suppress(TimeoutError):
         while not (has_retained and all(reports.values())) and (left_s := deadline - time.monotonic()) > 0:
             connection.set_timeout(left_s)
@@ -74,21 +78,28 @@ def _reports(connection: ProbeConnection, network: str, offices: set[OfficeId]) 
 
 
 def check_health(ask: Callable[[], Statuses], timeout_s: float = TIMEOUT_S) -> tuple[Statuses, dict[OfficeId, str]]:
-    """The last status of every office, and the problem of each one that answers; empty if it is healthy."""
+    """Return the last status of every office, and the problem of each one that answers (empty if it is healthy)."""
     statuses = ask()
-    goal = max((one.height for one in statuses.values() if one is not None), default=0)
+    target_height = max((status.height for status in statuses.values() if status is not None), default=0)
     deadline = time.monotonic() + timeout_s
     while True:
-        problems = {office: ailment(one) or _behind(one, goal) for office, one in statuses.items() if one is not None}
-        # Waiting does not bring back a process, a connection, disk space or a deposit.
-        may_pass = any(problems[office] not in {"", one.deposits} for office, one in statuses.items() if one) and all(
-            one and one.hears and one.has_room for one in statuses.values()
+        problems = {
+            office: ailment(status) or _describe_lag(status, target_height)
+            for office, status in statuses.items()
+            if status is not None
+        }
+        has_transient_problem = any(
+            problems[office] not in {"", status.deposits} for office, status in statuses.items() if status
         )
-        if not may_pass or time.monotonic() > deadline:
+        # Waiting does not bring back a process, a connection, disk space or a deposit.
+        may_recover = has_transient_problem and all(
+            status and status.hears and status.has_room for status in statuses.values()
+        )
+        if not may_recover or time.monotonic() > deadline:
             return statuses, problems
         time.sleep(_POLL_S)
         statuses = ask()
 
 
-def _behind(one: NodeStatus, goal: int) -> str:
-    return f"it lags behind the others, which are at height {goal}" if one.height < goal else ""
+def _describe_lag(status: NodeStatus, target_height: int) -> str:
+    return f"it lags behind the others, which are at height {target_height}" if status.height < target_height else ""

@@ -28,22 +28,24 @@ from ipchain.recovery.record_chain import StoreIdentity
 
 
 def data_of(folder: Path, office: OfficeId) -> Path:
-    """Where an office has its store."""
+    """Return the folder with an office's store."""
     return folder / "offices" / office / "data"
 
 
 def had_store(folder: Path, office: OfficeId) -> bool:
     """Whether the office has a store, or lost it."""
-    identity = _identity(read_consortium(folder / CONSORTIUM), office)
+    identity = _build_store_identity(read_consortium(folder / CONSORTIUM), office)
     return (data_of(folder, office) / DATABASE).exists() or first_store.had_store(keys_of(folder, office), identity)
 
 
 def give_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
-    """Make a store for every office that never had one. Returns those that had one and lost it, who get none."""
+    """Create a store for every office that never had one. Return the offices that lost theirs; they get none."""
     consortium = read_consortium(folder / CONSORTIUM)
     lost = []
     for office in state.offices:
-        keys, data, identity = keys_of(folder, office), data_of(folder, office), _identity(consortium, office)
+        keys = keys_of(folder, office)
+        data = data_of(folder, office)
+        identity = _build_store_identity(consortium, office)
         if (data / DATABASE).exists():
             first_store.remember_store(keys, data, identity)
         elif first_store.had_store(keys, identity):
@@ -53,24 +55,33 @@ def give_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
     return tuple(lost)
 
 
-def _identity(consortium: ConsortiumFile, office: OfficeId) -> StoreIdentity:
+def _build_store_identity(consortium: ConsortiumFile, office: OfficeId) -> StoreIdentity:
     return StoreIdentity(consortium.network, office, consortium.store_key(office))
 
 
 _TIMEOUT_S: Final = 120
 _POLL_S: Final = 0.05
-_ANSWERS_WITHIN_S: Final = 5
+_STATUS_TIMEOUT_S: Final = 5
 _QUOTED_LINES: Final = 3
 
 
 def command_of(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
-    """The arguments of `ipchain` that run this office; with `--new` until it has had a store."""
-    begin = ("node", office, "--broker", str(state.broker_of(office)))
+    """Return the arguments of `ipchain` that run this office; with `--new` until it has had a store."""
+    common_arguments = ("node", office, "--broker", str(state.broker_of(office)))
     if not has_test_keys(folder, state):
         # The office runs on its own computer, inside its folder.
-        return (*begin, "--consortium", CONSORTIUM, "--folder", ".", "--passphrase-file", "passphrase", "--new")
+        return (
+            *common_arguments,
+            "--consortium",
+            CONSORTIUM,
+            "--folder",
+            ".",
+            "--passphrase-file",
+            "passphrase",
+            "--new",
+        )
     return (
-        *begin,
+        *common_arguments,
         "--consortium", str(folder / CONSORTIUM),
         "--folder", str(folder / "offices" / office),
         "--test-keys", *(() if had_store(folder, office) else ("--new",)),
@@ -89,13 +100,13 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
         )
     lost = give_stores(folder, state)
     offices = [office for office in state.offices if office not in lost]
-    by_hand = started_elsewhere(folder, state)
+    started_manually = started_elsewhere(folder, state)
     for office in offices:
         running = state.processes.get(office)
-        if (running is not None and process.is_running(running)) or office in by_hand:
+        if (running is not None and process.is_running(running)) or office in started_manually:
             continue
         state = start_listed(
-            folder, state, office, command_of(folder.absolute(), state, office), _log_of(folder, office)
+            folder, state, office, command_of(folder.absolute(), state, office), _locate_log(folder, office)
         )
     asyncio.run(_until_all_connected(folder, {office: state.processes.get(office) for office in offices}))
     if lost:
@@ -108,9 +119,9 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
     return state
 
 
-def start_listed(folder: Path, state: NetworkState, name: str, words: tuple[str, ...], log: Path) -> NetworkState:
-    """Start `ipchain` with these arguments, and list the process under this name."""
-    started = process.start((sys.executable, "-m", "ipchain", *words), log)
+def start_listed(folder: Path, state: NetworkState, name: str, arguments: tuple[str, ...], log: Path) -> NetworkState:
+    """Start `ipchain` with these arguments, and record the process in the network's state under this name."""
+    started = process.start((sys.executable, "-m", "ipchain", *arguments), log)
     with guarded(started):
         state = msgspec.structs.replace(state, processes={**state.processes, name: started})
         write_state(folder, state)
@@ -118,13 +129,13 @@ def start_listed(folder: Path, state: NetworkState, name: str, words: tuple[str,
 
 
 def ended_at_once(name: str, log: Path) -> ComputerError:
-    """The error for a process that ended while it started."""
-    last = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
-    return ComputerError(f"{name} ended at once: {last}; its whole log is {log}")
+    """Build the error for a process that exited while starting, quoting the end of its log."""
+    log_tail = " / ".join(log.read_text(encoding="utf-8", errors="replace").splitlines()[-_QUOTED_LINES:])
+    return ComputerError(f"{name} ended at once: {log_tail}; its whole log is {log}")
 
 
 def started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
-    """Offices that run from this folder but were started another way, such as from a terminal."""
+    """List the offices that run from this folder but were started another way, such as from a terminal."""
 
     def is_ours(office: OfficeId) -> bool:
         started = state.processes.get(office)
@@ -135,11 +146,11 @@ def started_elsewhere(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]
 
 
 def office_statuses(folder: Path, state: NetworkState) -> dict[OfficeId, NodeStatus | None]:
-    """The status of every office of this folder; None for one that does not answer."""
+    """Ask every office of this folder for its status; None for one that does not answer."""
 
     async def ask(office: OfficeId) -> NodeStatus | None:
         try:
-            async with asyncio.timeout(_ANSWERS_WITHIN_S), connect(data_of(folder, office)) as client:
+            async with asyncio.timeout(_STATUS_TIMEOUT_S), connect(data_of(folder, office)) as client:
                 return await client.standing()
         except (OfficeGone, TimeoutError):
             return None
@@ -154,29 +165,29 @@ async def _until_all_connected(folder: Path, processes: dict[OfficeId, Process |
     try:
         async with asyncio.timeout(_TIMEOUT_S):
             for office, started in processes.items():
-                await _until_connected(folder, office, started)
+                await _wait_until_connected(folder, office, started)
     except TimeoutError as error:
         raise ComputerError(
             f"not every office has reached the broker within {_TIMEOUT_S} s; "
-            f"see 'ipchain network status{folder_option(folder)}' and the logs {_log_of(folder, OfficeId('*'))}"
+            f"see 'ipchain network status{folder_option(folder)}' and the logs {_locate_log(folder, OfficeId('*'))}"
         ) from error
 
 
-async def _until_connected(folder: Path, office: OfficeId, started: Process | None) -> None:
+async def _wait_until_connected(folder: Path, office: OfficeId, started: Process | None) -> None:
     while True:
         # Check first: a process that has already exited will never open its socket.
-        lives = started is not None and process.is_running(started)
+        is_alive = started is not None and process.is_running(started)
         try:
             async with connect(data_of(folder, office)) as client:
                 if (await client.standing()).hears:
                     return
         except OfficeGone as error:
-            if not lives:
+            if not is_alive:
                 if started is None:
                     raise ComputerError(f"{office} was not started from here, and has just stopped") from error
-                raise ended_at_once(office, _log_of(folder, office)) from error
+                raise ended_at_once(office, _locate_log(folder, office)) from error
         await asyncio.sleep(_POLL_S)
 
 
-def _log_of(folder: Path, office: OfficeId) -> Path:
+def _locate_log(folder: Path, office: OfficeId) -> Path:
     return folder / "offices" / office / "office.log"

@@ -39,10 +39,12 @@ def renew_certificates(folder: Path, state: NetworkState) -> Expiry:
 def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | None:
     """Make a broker load its files again, also one that systemd started.
 
-    Returns whether it now serves them; None if it is not running, or cannot be told.
+    Returns whether it now serves them; None if it is not running, or cannot be signalled.
     """
     home = folder / region.name
-    brokers = {one for one, arguments in process.started_for(home.resolve()) if Path(arguments[0]).name in tuple(Make)}
+    brokers = {
+        broker for broker, arguments in process.started_for(home.resolve()) if Path(arguments[0]).name in tuple(Make)
+    }
     if region.name in state.processes:
         brokers.add(state.processes[region.name])
     if not [broker for broker in brokers if process.reload(broker)]:
@@ -56,7 +58,7 @@ def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | N
 
 
 def served_expiry(folder: Path, state: NetworkState, region: Region) -> Expiry | None:
-    """The expiry of the certificate that a broker presents now; None if it accepts no connection."""
+    """Return the expiry of the certificate that a broker presents now; None if it accepts no connection."""
     with suppress(OSError), connect_as_operator(folder, state, region) as connection:
         return connection.broker_expiry()
     return None

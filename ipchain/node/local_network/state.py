@@ -25,7 +25,7 @@ from ipchain.node.storage.folder import FolderLocked
 
 FILE: Final = "network.json"
 BROKER: Final = "broker"
-"""How the names of brokers begin, among folders and processes; offices are called by their codes."""
+"""The prefix of a broker's folder and process name; offices are named by their codes."""
 
 
 class Region(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -56,42 +56,44 @@ class NetworkState(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
         return tuple(sorted(OfficeId(office) for region in self.regions for office in region.offices))
 
     def plan(self, region: Region) -> Plan:
-        """The settings of a region's broker."""
-        here = Plan(self.network, self.offices, self.listen)
+        """Build the settings of a region's broker."""
+        base_plan = Plan(self.network, self.offices, self.listen)
         others = (other for other in self.regions if other.name != region.name)
         neighbours = (
-            Neighbour(other.name, here.reached_here, other.port, tuple(OfficeId(office) for office in other.offices))
+            Neighbour(
+                other.name, base_plan.reached_here, other.port, tuple(OfficeId(office) for office in other.offices)
+            )
             for other in others
         )
-        return replace(here, neighbours=tuple(neighbours))
+        return replace(base_plan, neighbours=tuple(neighbours))
 
     def broker_of(self, office: OfficeId) -> BrokerAddress:
-        """Where an office finds its broker."""
+        """Return the address of the broker that an office connects to."""
         (region,) = (region for region in self.regions if office in region.offices)
         return self.place(region)
 
     def place(self, region: Region) -> BrokerAddress:
-        """Where the broker of a region is found."""
+        """Return the address of a region's broker."""
         return BrokerAddress(self.address, region.port, secured=True)
 
 
 @contextmanager
 def locked(folder: Path) -> Iterator[None]:
     """Lock the folder, creating it if necessary. Raises BrokerProblem if another command holds the lock."""
-    here = FolderOnDisk(folder)
-    here.make()
+    disk_folder = FolderOnDisk(folder)
+    disk_folder.make()
     try:
-        here.lock()
+        disk_folder.lock()
     except FolderLocked as error:
         raise BrokerProblem(f"{error}; wait until that command has ended") from error
     try:
         yield
     finally:
-        here.unlock()
+        disk_folder.unlock()
 
 
 def read_state(folder: Path) -> NetworkState | None:
-    """The state, or None if the folder has no network. Raises BrokerProblem for a damaged file."""
+    """Read the state; None if the folder has no network. Raises BrokerProblem for a damaged file."""
     check_access(folder)
     path = folder / FILE
     try:
@@ -108,7 +110,7 @@ def read_state(folder: Path) -> NetworkState | None:
 
 
 def require_state(folder: Path) -> NetworkState:
-    """Like `read_state`, where there has to be a network. Raises UsageError."""
+    """Read the state of a network that must exist. Raises UsageError."""
     state = read_state(folder)
     if state is None:
         raise UsageError(
@@ -123,12 +125,12 @@ def write_state(folder: Path, state: NetworkState) -> None:
 
 
 def folder_option(folder: Path) -> str:
-    """What an advised `ipchain network` command needs to reach this folder; empty for the default."""
+    """Return the `--folder` option for a suggested `ipchain network` command; empty for the default folder."""
     return "" if folder.absolute() == Path("network").absolute() else f" --folder {shlex.quote(str(folder))}"
 
 
 def status_advice(data: Path) -> str:
-    """How the operator of the office with this data folder sees who is up."""
+    """Return the command that shows the operator of this data folder's office which offices are up."""
     folder = data.resolve().parent.parent.parent
     if (folder / FILE).is_file():
         return f"'ipchain network status{folder_option(folder)}'"

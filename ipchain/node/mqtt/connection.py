@@ -70,20 +70,20 @@ class Outbox:
         size = self._sizes.pop(topic)
         if size <= MOST_FRAME_BYTES and self._joins:
             return topic, b"".join(frames)
-        together: list[bytes] = []
-        room = MOST_FRAME_BYTES
-        while frames and len(frames[0]) <= room and (self._joins or not together):
-            room -= len(frames[0])
-            together.append(frames.popleft())
+        batch: list[bytes] = []
+        free_bytes = MOST_FRAME_BYTES
+        while frames and len(frames[0]) <= free_bytes and (self._joins or not batch):
+            free_bytes -= len(frames[0])
+            batch.append(frames.popleft())
         if frames:
             # The rest goes last, so that a long queue does not starve other topics.
             self._waiting[topic] = frames
-            self._sizes[topic] = size - (MOST_FRAME_BYTES - room)
-        return topic, b"".join(together)
+            self._sizes[topic] = size - (MOST_FRAME_BYTES - free_bytes)
+        return topic, b"".join(batch)
 
 
 TIMEOUT_S: Final = 5
-"""For every reply of the broker."""
+"""The timeout for every reply of the broker."""
 
 _KEEP_ALIVE_S: Final = 15
 _NO_DELAY: Final = ((socket.IPPROTO_TCP, socket.TCP_NODELAY, 1),)
@@ -107,42 +107,42 @@ class BrokerLogin:
 
 
 class _ClosingClient(Client):
-    """Closes its socket however it is left. The library's stays open after a timeout or a cancellation."""
+    """A client that always closes its socket. The library's stays open after a timeout or a cancellation."""
 
-    _is_dialling = False
-    _is_left = False
+    _is_connecting = False
+    _has_exited = False
 
     async def __aenter__(self) -> Self:
         try:
             return await super().__aenter__()
         except BaseException:
-            self._leave()
+            self._mark_exited()
             raise
 
     async def __aexit__(self, *error: Any) -> None:  # noqa: PYI036 - passed on
         try:
             await super().__aexit__(*error)
         finally:
-            self._leave()
+            self._mark_exited()
 
     def _client_connect(self) -> None:
         """Runs in a thread, which a cancellation does not stop."""
-        self._is_dialling = True
+        self._is_connecting = True
         try:
             super()._client_connect()
         finally:
-            self._loop.call_soon_threadsafe(self._dialled)
+            self._loop.call_soon_threadsafe(self._on_connect_finished)
 
-    def _dialled(self) -> None:
-        self._is_dialling = False
-        self._close_if_left()
+    def _on_connect_finished(self) -> None:
+        self._is_connecting = False
+        self._close_if_exited()
 
-    def _leave(self) -> None:
-        self._is_left = True
-        self._loop.call_soon(self._close_if_left)  # after the calls by which the library registers the socket
+    def _mark_exited(self) -> None:
+        self._has_exited = True
+        self._loop.call_soon(self._close_if_exited)  # after the calls by which the library registers the socket
 
-    def _close_if_left(self) -> None:
-        if self._is_left and not self._is_dialling:
+    def _close_if_exited(self) -> None:
+        if self._has_exited and not self._is_connecting:
             self._client._sock_close()  # noqa: SLF001 - the public way sends a packet first
 
 
@@ -182,7 +182,7 @@ async def publish_queued(outbox: Outbox, client: Client, qos: int) -> None:
     """Publish queued frames until the connection is lost, then raise MqttError."""
     while True:
         topic, payload = await outbox.take()
-        # A slow line is no reason to disconnect; the keep-alive detects a dead one.
+        # A slow link is no reason to disconnect; the keep-alive detects a dead one.
         await client.publish(topic, payload, qos=qos, timeout=inf)
 
 
@@ -207,7 +207,7 @@ class Topics:
 
 
 def topics_of(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics:
-    """The topics of `me` in a network of these offices."""
+    """Build the topics of `me` in a network of these offices."""
     from_all = {f"{network}/from/{office}/all": office for office in offices}
     to_me = {f"{network}/to/{me}/{office}": office for office in offices}
     return Topics(
@@ -219,5 +219,5 @@ def topics_of(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Topics
 
 
 def status_topic(network: str, office: str) -> str:
-    """Where an office reports its status to `ipchain network status`."""
+    """Return the topic on which an office reports its status to `ipchain network status`."""
     return f"{network}/to/{OPERATOR}/{office}"

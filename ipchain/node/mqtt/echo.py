@@ -4,7 +4,7 @@ Mosquitto reports no error for a publish or subscription that its ACL forbids. S
 itself an empty signed frame on both kinds of topic, and repeats it periodically on the direct one. The same frame tells
 an older process with this office's key that a newer one runs.
 
-Echoes also measure the line: it is slow if a large echo takes much longer than a small one.
+Echoes also measure the link: it is slow if a large echo takes much longer than a small one.
 """
 
 import asyncio
@@ -67,10 +67,10 @@ class PortOwner(Protocol):
 
 
 AGAIN_AFTER_S: Final = ECHO_EVERY_S
-"""Between two echoes."""
+"""The pause between two echoes."""
 
 TIMEOUT_S: Final = 1
-"""For one echo, before the next is sent."""
+"""The timeout for one echo, before the next is sent."""
 
 WORRIED_AFTER: Final = 3
 HOPELESS_AFTER: Final = 30
@@ -79,10 +79,10 @@ HOPELESS_AFTER: Final = 30
 SAMPLE_BYTES: Final = 8 * 1024
 SAMPLES: Final = 3
 SLOW_US: Final = 25 * MILLISECOND
-"""A line is slow if every sample takes this much longer than the fastest echo: below about 5 Mbit/s."""
+"""A link is slow if every sample takes this much longer than the fastest echo: below about 5 Mbit/s."""
 
 LATE_US: Final = 250 * MILLISECOND
-"""An echo that is this late has the line measured again."""
+"""If an echo is this late, the link is measured again."""
 
 
 class NotAuthorised(ComputerError):
@@ -111,8 +111,8 @@ class Echo:
         "round_us",
     )
 
-    def __init__(self, topics: Topics, own: str, sealer: Sealer, owner: PortOwner) -> None:
-        self._topics = (topics.to_all, own)
+    def __init__(self, topics: Topics, direct_topic: str, sealer: Sealer, owner: PortOwner) -> None:
+        self._topics = (topics.to_all, direct_topic)
         self._sealer = sealer
         self._owner = owner
         self._awaited: dict[bytes, tuple[str, int]] = {}
@@ -133,7 +133,7 @@ class Echo:
         self.round_us = (time.monotonic_ns() - sent_ns) // 1000
         self._fastest_us = min(self._fastest_us, self.round_us)
         self._working.add(topic)
-        self._awaited = {one: other for one, other in self._awaited.items() if other[0] != topic}
+        self._awaited = {echo: outstanding for echo, outstanding in self._awaited.items() if outstanding[0] != topic}
         self._came_back.set()
         return True
 
@@ -152,14 +152,14 @@ class Echo:
 
     async def listen(self, client: Client, *, measures: bool = False) -> None:
         """Send echoes while the connection lasts. Raises NotAuthorised if a topic has never worked."""
-        to_all, own = self._topics
+        to_all, direct_topic = self._topics
         self._awaited.clear()  # echoes of an earlier connection are lost
         # Subscribe only for this check, or every own broadcast would come back.
         await client.subscribe(to_all)
         await self._send(client, to_all)
         await client.unsubscribe(to_all)
         while True:
-            await self._send(client, own)
+            await self._send(client, direct_topic)
             if measures and not self.is_slow and self.round_us - self._fastest_us > LATE_US:
                 self.is_slow = await self._samples_are_slow(client)
             await asyncio.sleep(AGAIN_AFTER_S)

@@ -1,16 +1,16 @@
-"""Flow control for slow lines, so that large frames do not hold up heartbeats and votes.
+"""Flow control for slow links, so that large frames do not hold up heartbeats and votes.
 
 An office has one TCP connection. At 256 kbit/s a full frame blocks it for 8 s, and socket buffers and the broker queue
-many more. So if either of two offices has a slow line, large frames between them travel in pieces. One piece is in
+many more. So if either of two offices has a slow link, large frames between them travel in pieces. One piece is in
 transit at a time, sized to take about TARGET_DELAY_S, and small frames overtake the rest.
 
-An office with a slow line broadcasts SLOW periodically, and peers answer AGREED. All other pairs, including those with
+An office with a slow link broadcasts SLOW periodically, and peers answer AGREED. All other pairs, including those with
 a version that does not answer, exchange whole frames.
 
 The packets are unsigned. Reassembled frames are verified like any other, so a forged packet can only delay or lose
 messages, which the broker can do anyway. Lost pieces are not repeated: protocols retransmit.
 
-Not here: measuring the line (`echo`), which messages may overtake (`port`).
+Not here: measuring the link (`echo`), which messages may overtake (`port`).
 """
 
 from collections import deque
@@ -52,15 +52,15 @@ class _Queue:
     sending: list[tuple[bytes, set[Hashable]]] = field(default_factory=list)
     offset: int = 0
 
-    def next_piece(self, most_bytes: int) -> tuple[bytes, int]:
-        """The next piece, and the size of its frames. Small frames share a piece."""
+    def next_piece(self, max_bytes: int) -> tuple[bytes, int]:
+        """Return the next piece, and the total size of the frames that it is part of. Small frames share a piece."""
         if not self.sending:
-            room = most_bytes
-            while self.frames and (not self.sending or len(self.frames[0][0]) <= room):
-                room -= len(self.frames[0][0])
+            free_bytes = max_bytes
+            while self.frames and (not self.sending or len(self.frames[0][0]) <= free_bytes):
+                free_bytes -= len(self.frames[0][0])
                 self.sending.append(self.frames.popleft())
-        whole = b"".join(frame for frame, _ in self.sending)
-        return whole[self.offset : self.offset + most_bytes], len(whole)
+        joined = b"".join(frame for frame, _ in self.sending)
+        return joined[self.offset : self.offset + max_bytes], len(joined)
 
     def acknowledge(self, piece_bytes: int, total: int) -> None:
         self.offset += piece_bytes
@@ -112,21 +112,21 @@ class Pacer:
         return office in self._peers and self._peers[office].queues[_CLASSES.index(traffic)].size_bytes > 0
 
     def put(self, office: OfficeId, traffic: Traffic, frame: bytes, contents: set[Hashable], now: float) -> None:
-        """Queue a frame, unless all its `contents` are queued: retransmissions would otherwise fill the line."""
+        """Queue a frame, unless all its `contents` are queued: retransmissions would otherwise fill the link."""
         queue = self._peers[office].queues[_CLASSES.index(traffic)]
-        new = contents - queue.contents
-        if not new:
+        new_contents = contents - queue.contents
+        if not new_contents:
             return
         if queue.size_bytes + len(frame) > MOST_QUEUED_BYTES:
             self.lost += 1
             return
-        queue.frames.append((frame, new))
-        queue.contents |= new
+        queue.frames.append((frame, new_contents))
+        queue.contents |= new_contents
         queue.size_bytes += len(frame)
         self._send_piece(office, now)
 
     def tick(self, now: float, *, is_slow: bool) -> None:
-        """Announce a slow line and expire what got no answer. Call it every few seconds."""
+        """Announce a slow link, and expire unacknowledged pieces and old agreements. Call it every few seconds."""
         if is_slow:
             self._send(None, HEADER.pack(MAGIC, SLOW, 0, 0, 0))
         for office, peer in tuple(self._peers.items()):
@@ -187,6 +187,6 @@ def _reassemble(received: bytearray, piece: bytes, offset: int, total: int) -> b
     received += piece
     if len(received) < total:
         return b""
-    whole = bytes(received)
+    frames = bytes(received)
     received.clear()
-    return whole
+    return frames

@@ -78,7 +78,7 @@ class Overload:
         self.relief = Relief.NONE
 
     def look(self, now_us: Micros, *, is_half_full: bool) -> Relief:
-        """The step for this monotonic time. LET_GO is returned once, then the interval restarts."""
+        """Return the step for this monotonic time. LET_GO is returned once, then the interval restarts."""
         if not is_half_full:
             self._full_since, self.relief = None, Relief.NONE
             return self.relief
@@ -97,10 +97,10 @@ LONGEST_WAIT_S: Final = 5.0
 """Bounds of the random, growing delay before reconnecting."""
 
 YIELD_S: Final = 3
-"""A process that is not voting waits longer: if a voting one has the same certificate, that one needs the line."""
+"""Extra delay for a non-voting process: a voting one with the same certificate needs the connection more."""
 
 ASKS_AFTER: Final = 8
-"""The second of every so many failed attempts is followed by a probe for the cause."""
+"""The second attempt in each series of this many failures is followed by a probe for the cause."""
 
 HOLD_AFTER_TRANSFER_S: Final = 2
 """Time for the votes on a large block to arrive."""
@@ -139,9 +139,9 @@ class MqttPort:
         owner: PortOwner,
         status: Callable[[], bytes] | None = None,
     ) -> None:
-        """With `status`, the port reports it to the broker's administrator and measures its line.
+        """With `status`, the port reports it to the broker's administrator and measures its link.
 
-        A live run passes None, because it emulates the lines and asks its offices directly.
+        A live run passes None, because it emulates the links and asks its offices directly.
         """
         self._status = status
         me = signer.office
@@ -208,12 +208,12 @@ class MqttPort:
         self._owner.wake()
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The next queued message, consensus first."""
+        """Return the next queued message, consensus first; None if the inbox is empty."""
         envelope = self._inbox.take()
         return None if envelope is None else (envelope.sender, envelope.message)
 
     def holds_timers(self) -> bool:
-        """Whether timeouts should wait, because this office's slow line is carrying a large frame.
+        """Whether timeouts should wait, because this office's slow link is carrying a large frame.
 
         A protocol without heartbeats judges its leader by the arrival of blocks, and would replace each leader before
         its block is through. Raft's timers keep running, because they send the heartbeats.
@@ -221,7 +221,7 @@ class MqttPort:
         is_busy = time.monotonic() - self._pacer.busy_at < HOLD_AFTER_TRANSFER_S
         return self._echo.is_slow and is_busy and Heartbeat not in self._kinds
 
-    # ---- figures ---------------------------------------------------------------------------------
+    # ---- metrics ---------------------------------------------------------------------------------
 
     @property
     def refused(self) -> Counter[tuple[Reason, OfficeId | None]]:
@@ -263,7 +263,7 @@ class MqttPort:
         return self._echo.round_us
 
     def certificate_expiry(self) -> Expiry | None:
-        """The expiry of the certificate that the next connection will use; None without a readable one."""
+        """Return the expiry of the certificate that the next connection will use; None without a readable one."""
         if self._login.credentials is not None:
             with suppress(BrokerProblem):
                 return expiry_of(self._login.credentials.folder)
@@ -280,33 +280,35 @@ class MqttPort:
         """Stay connected until cancelled. Raises KeyElsewhere, NotAuthorised."""
         jitter = Random()  # noqa: S311 - spreads out offices that lost the same broker
         lost_at: deque[float] = deque(maxlen=DROPS)
-        tries = 0
+        attempts = 0
         while True:
-            before = self.connections
+            connections_before = self.connections
             try:
                 await self._run_connection()
             except MqttError as error:
                 if self.is_connected:
                     self._owner.note("connection-lost", why=str(error))
                 else:
-                    is_asked = tries % ASKS_AFTER == 1
-                    self._owner.note("no-connection", why=await self._refusal(error) if is_asked else str(error))
+                    should_probe = attempts % ASKS_AFTER == 1
+                    self._owner.note(
+                        "no-connection", why=await self._diagnose_refusal(error) if should_probe else str(error)
+                    )
             except BrokerProblem as error:
                 # The credentials were readable at the start, so they are probably being replaced.
                 self._owner.note("no-connection", why=str(error))
             finally:
                 self.is_connected = False
-            tries = 1 if self.connections > before else tries + 1
-            if self.connections > before:
+            attempts = 1 if self.connections > connections_before else attempts + 1
+            if self.connections > connections_before:
                 lost_at.append(time.monotonic())
                 if len(lost_at) == DROPS and lost_at[-1] - lost_at[0] < DROPS_WITHIN_S:
                     self._owner.note("connection-contested", lost=DROPS, within_s=DROPS_WITHIN_S)
                 if not self._owner.records():
                     await asyncio.sleep(YIELD_S)
-            longest = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(tries, ASKS_AFTER))
-            await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, longest))
+            max_wait_s = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(attempts, ASKS_AFTER))
+            await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, max_wait_s))
 
-    async def _refusal(self, error: MqttError) -> str:
+    async def _diagnose_refusal(self, error: MqttError) -> str:
         """Probe why the connection fails; the client library does not report it."""
         address, credentials = self._login.address, self._login.credentials
         try:
@@ -316,7 +318,7 @@ class MqttPort:
         return str(error)
 
     async def _run_connection(self) -> None:
-        """One connection, until it is lost."""
+        """Run one connection until it is lost."""
         will = self._topics.to_all, self._sealer.seal(Gone())
         async with client_of(self._login, self._arrived, will) as client:
             await subscribe(client, self._topics.subscriptions)
@@ -325,7 +327,7 @@ class MqttPort:
             self._owner.note("connected", broker=str(self._login.address))
             self._owner.connected()
             try:
-                await run_until_one_ends(until_lost(client), self._publish(client), self._until_over())
+                await run_until_one_ends(until_lost(client), self._publish(client), self._wait_for_failure())
             finally:
                 # The broker publishes no will after a clean disconnect, so publish it here.
                 with suppress(MqttError):
@@ -333,7 +335,7 @@ class MqttPort:
 
     async def _publish(self, client: Client) -> None:
         if self._status is not None:
-            # Before any message: peers must know of a slow line before they answer with large frames.
+            # Before any message: peers must know of a slow link before they answer with large frames.
             await self._echo.measure(client)
         await run_until_one_ends(
             self._report(client),
@@ -344,8 +346,9 @@ class MqttPort:
         )
 
     async def _report(self, client: Client) -> None:
-        """Periodically tell peers of a slow line, the log of an expiring certificate, and the broker the status."""
-        was_slow, warned_at = False, -inf
+        """Periodically announce a slow link, log an expiring certificate, and publish the office's status."""
+        was_slow = False
+        warned_at = -inf
         while True:
             now = time.monotonic()
             self._pacer.tick(now, is_slow=self._echo.is_slow)
@@ -361,14 +364,14 @@ class MqttPort:
                 await client.publish(status_topic(self._network, self._me), self._status(), retain=True, timeout=inf)
             await asyncio.sleep(REPORT_EVERY_S)
 
-    async def _until_over(self) -> None:
+    async def _wait_for_failure(self) -> None:
         await self._is_over.wait()
         if self._why is not None:
             raise self._why
 
-    def _end(self, why: BaseException) -> None:
+    def _end(self, error: BaseException) -> None:
         """Make `run` raise this error; a callback must not raise into the client library."""
-        self._why = self._why or why
+        self._why = self._why or error
         self._is_over.set()
 
     # ---- out -------------------------------------------------------------------------------------
@@ -396,7 +399,7 @@ class MqttPort:
             self._owner.note("unsendable", kind=kind.name, why=error.reason.value, size_bytes=error.size_bytes)
             return
         outbox = self._bulk if kind.traffic is Traffic.SYNC else self._prompt
-        # Entries never overtake: many small messages fill a line as a large one does.
+        # Entries never overtake: many small messages fill a link as a large one does.
         is_bulky = len(frame) > pacing.SMALLEST_PIECE_BYTES or kind.traffic is not Traffic.CONSENSUS
         if (is_bulky or isinstance(message, AppendEntries)) and any(map(self._pacer.paces, receivers)):
             contents: set[Hashable] = set(message.entries) if isinstance(message, Relay) else {digest_of(message)}
