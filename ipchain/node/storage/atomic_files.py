@@ -15,49 +15,49 @@ from ipchain.node.storage.folder import NodeFolder
 
 
 def put_file(folder: NodeFolder, name: str, content: bytes) -> None:
-    """Make the file `name`, or replace it, durably. Raises OSError; then the old one, or none, is there."""
-    making = f"{name}.making"
-    _remove_all(folder, making)
-    folder.create(making, content)
-    folder.rename(making, name)
+    """Create or replace the file `name` durably. Raises OSError, which leaves the old file, if any."""
+    temporary_name = f"{name}.making"
+    _remove_all(folder, temporary_name)
+    folder.create(temporary_name, content)
+    folder.rename(temporary_name, name)
     folder.sync()
 
 
 def put_database(folder: NodeFolder, name: str, fill: Callable[[Database], None]) -> None:
-    """Make the database `name`, durably. Raises DatabaseFault and OSError; then there is none of that name."""
-    making = f"{name}.making"
-    _remove_all(folder, making)
-    folder.create(making, b"")
+    """Create the database `name` durably. Raises DatabaseFault and OSError, which leave none of that name."""
+    temporary_name = f"{name}.making"
+    _remove_all(folder, temporary_name)
+    folder.create(temporary_name, b"")
     with ExitStack() as undo:
-        undo.callback(_discard, folder, making)
-        with closing(folder.connect(making)) as database:
+        undo.callback(_discard, folder, temporary_name)
+        with closing(folder.connect(temporary_name)) as database:
             fill(database)
         undo.pop_all()
-    # What was moved out of the log by the fill is in the file; some builds of SQLite leave the empty log behind.
-    _remove_all(folder, f"{making}-")
-    file = folder.open(making)
+    # `fill` has moved its data from the log into the file; some builds of SQLite leave the empty log behind.
+    _remove_all(folder, f"{temporary_name}-")
+    file = folder.open(temporary_name)
     try:
         file.sync()
     finally:
         file.close()
-    folder.rename(making, name)
+    folder.rename(temporary_name, name)
     folder.sync()
 
 
 def copy_database(source: Database, folder: NodeFolder, name: str, beside: NodeFolder | None = None) -> None:
-    """A backup as one file, with the deposits of the folder `beside`.
+    """Write a backup as one file, with the deposits of the folder `beside`.
 
     Raises UsageError when the name is taken, ComputerError when the copy failed.
     """
     try:
         if name in folder.names():
             raise UsageError(f"{name} is there already; name a new file for the backup")
-        put_database(folder, name, lambda target: _fill(source, target, beside))
+        put_database(folder, name, lambda target: _fill_backup(source, target, beside))
     except (DatabaseFault, OSError) as error:
         raise ComputerError(f"the backup {name} could not be made: {error}") from error
 
 
-def _fill(source: Database, target: Database, beside: NodeFolder | None) -> None:
+def _fill_backup(source: Database, target: Database, beside: NodeFolder | None) -> None:
     source.copy_into(target)
     tables.leave_log(target)
     tables.mark_as_copy(target)
@@ -65,10 +65,10 @@ def _fill(source: Database, target: Database, beside: NodeFolder | None) -> None
         vault.pack(beside, target)
 
 
-def _discard(folder: NodeFolder, making: str) -> None:
-    """A half-made copy may have the contents of deposits, and no erasure would reach it."""
+def _discard(folder: NodeFolder, temporary_name: str) -> None:
+    """Remove an incomplete copy. It may hold the contents of deposits, and no erasure would reach it."""
     with suppress(OSError):
-        _remove_all(folder, making)
+        _remove_all(folder, temporary_name)
 
 
 def _remove_all(folder: NodeFolder, prefix: str) -> None:

@@ -23,7 +23,7 @@ class Trouble(Enum):
 
 
 class DatabaseFault(Exception):
-    """A statement failed. Whether it is done is unknown until the database is opened again."""
+    """A statement failed. Whether it took effect is unknown until the database is opened again."""
 
     def __init__(self, trouble: Trouble, words: str) -> None:
         super().__init__(words)
@@ -34,7 +34,7 @@ class Database(Protocol):
     """One connection. All calls come from one thread. Every method raises DatabaseFault."""
 
     def run(self, sql: str, values: Sequence[SqlValue] = ()) -> list[tuple[SqlValue, ...]]:
-        """Run one statement to its end; its rows."""
+        """Run one statement to completion and return its rows."""
         ...
 
     @property
@@ -52,7 +52,7 @@ class Database(Protocol):
 
 
 class Setting(NamedTuple):
-    """A pragma, the value it is set to (None: it must have it already), and what it must read back as."""
+    """A pragma, the value to set (None: only check it), and the value that it must read back as."""
 
     name: str
     value: str | None
@@ -90,7 +90,7 @@ def apply_settings(database: Database) -> str | None:
         rows = database.run(f"PRAGMA {setting.name}")
         if not rows and setting.may_be_absent:
             continue
-        read = rows[0][0] if rows else None
-        if read != setting.reads:
-            return f"{setting.name} reads back as {read!r}, not {setting.reads!r}"
+        actual = rows[0][0] if rows else None
+        if actual != setting.reads:
+            return f"{setting.name} reads back as {actual!r}, not {setting.reads!r}"
     return None

@@ -25,7 +25,7 @@ with contextlib.suppress(ImportError):  # other systems import this module with 
 
 LOCK: Final = "lock"
 
-_OTHERS: Final = 0o077
+_GROUP_AND_OTHER_BITS: Final = 0o077
 _STEP_BYTES: Final = 1 << 20
 
 
@@ -39,9 +39,9 @@ class FileOnDisk:
 
     def write_at(self, offset: int, content: bytes) -> None:
         """Write all of it."""
-        done = 0
-        while done < len(content):
-            done += os.pwrite(self._descriptor, content[done:], offset + done)
+        written_bytes = 0
+        while written_bytes < len(content):
+            written_bytes += os.pwrite(self._descriptor, content[written_bytes:], offset + written_bytes)
 
     def sync(self) -> None:
         """Return when it is on the medium, as far as the system can tell."""
@@ -62,19 +62,19 @@ class FolderOnDisk:
         self._lock: int | None = None
 
     def make(self) -> None:
-        """The folder itself, mode 0700, durably."""
+        """Create the folder and its missing parents durably, with mode 0700."""
         path = self._path.absolute()
-        new = [one for one in (path, *path.parents) if not one.exists()]
-        for one in reversed(new):
-            one.mkdir(mode=0o700, exist_ok=True)  # another office may make the same parent right now
-            FolderOnDisk(one.parent).sync()
+        missing_folders = [folder for folder in (path, *path.parents) if not folder.exists()]
+        for folder in reversed(missing_folders):
+            folder.mkdir(mode=0o700, exist_ok=True)  # another office may make the same parent right now
+            FolderOnDisk(folder.parent).sync()
 
     def exposure(self, names: Sequence[str]) -> str | None:
-        """What is wrong with owner, mode or kind, with the remedy."""
-        if found := exposure_of(self._path, folder=True):
-            return found
-        there = set(self.names())
-        return next(filter(None, (exposure_of(self._path / name) for name in names if name in there)), None)
+        """Describe a wrong owner, mode or type of the folder or these files, with the remedy; None if all is well."""
+        if problem := exposure_of(self._path, folder=True):
+            return problem
+        existing_names = set(self.names())
+        return next(filter(None, (exposure_of(self._path / name) for name in names if name in existing_names)), None)
 
     def lock(self) -> None:
         """Lock the folder, and write our process id into the lock file."""
@@ -96,24 +96,24 @@ class FolderOnDisk:
             self._lock = None
 
     def names(self) -> Sequence[str]:
-        """The files in it, sorted; none when there is no such folder."""
+        """List the files, sorted; empty if the folder does not exist."""
         try:
             return sorted(path.name for path in self._path.iterdir())
         except FileNotFoundError:
             return ()
 
     def head(self, name: str, size_bytes: int) -> bytes:
-        """The first bytes of a file."""
+        """Read the first bytes of a file."""
         with self._opened(name, os.O_RDONLY) as descriptor:
             return os.pread(descriptor, size_bytes, 0)
 
     def read(self, name: str) -> bytes:
-        """The whole file."""
+        """Read a whole file."""
         with self._opened(name, os.O_RDONLY) as descriptor:
             return _read_all(descriptor)
 
     def create(self, name: str, content: bytes) -> None:
-        """A new file, its content durable."""
+        """Create a new file and sync its content."""
         with self._opened(name, os.O_WRONLY | os.O_CREAT | os.O_EXCL) as descriptor:
             _write_all(descriptor, content)
             _sync(descriptor)
@@ -126,13 +126,13 @@ class FolderOnDisk:
             _sync(descriptor)
 
     def lengthen(self, name: str, size_bytes: int) -> None:
-        """Write zeros behind the end; a hole would have to be filled later, which changes the file system too."""
+        """Extend a file with zeros. A hole would have to be filled later, which changes the file system too."""
         with self._opened(name, os.O_WRONLY | os.O_APPEND) as descriptor:
             _write_all(descriptor, bytes(max(0, size_bytes - os.fstat(descriptor).st_size)))
             _sync(descriptor)
 
     def reserve(self, name: str, size_bytes: int) -> None:
-        """A new file whose blocks are taken; holes would be no reserve."""
+        """Create a file with its blocks allocated; a sparse file would reserve nothing."""
         with self._opened(name, os.O_WRONLY | os.O_CREAT | os.O_EXCL) as descriptor:
             if hasattr(os, "posix_fallocate"):
                 os.posix_fallocate(descriptor, 0, size_bytes)
@@ -142,15 +142,15 @@ class FolderOnDisk:
             _sync(descriptor)
 
     def open(self, name: str) -> FileOnDisk:
-        """An existing file, to be written in place."""
+        """Open an existing file for writing in place."""
         return FileOnDisk(os.open(self._path / name, os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC))
 
     def rename(self, name: str, new_name: str) -> None:
-        """Durable only after `sync`."""
+        """Rename a file; this is durable only after `sync`."""
         (self._path / name).rename(self._path / new_name)
 
     def remove(self, name: str) -> None:
-        """Durable only after `sync`."""
+        """Remove a file; this is durable only after `sync`."""
         (self._path / name).unlink()
 
     def sync(self) -> None:
@@ -162,12 +162,12 @@ class FolderOnDisk:
             os.close(descriptor)
 
     def free_bytes(self) -> int:
-        """How much room there is for a user who is not root."""
-        found = os.statvfs(self._path)
-        return found.f_bavail * found.f_frsize
+        """Return the disk space available to a user other than root."""
+        usage = os.statvfs(self._path)
+        return usage.f_bavail * usage.f_frsize
 
     def connect(self, name: str, *, read_only: bool = False) -> Database:
-        """The database in an existing file."""
+        """Connect to the database in an existing file."""
         return SqliteDatabase(self._path / name, read_only=read_only)
 
     @contextlib.contextmanager
@@ -180,15 +180,15 @@ class FolderOnDisk:
 
 
 def exposure_of(path: Path, *, folder: bool = False) -> str | None:
-    """The problem with a path's type, owner or mode, with its remedy; None if it is private to this user."""
-    found = path.lstat()
-    wanted, right_kind = (0o700, stat.S_ISDIR) if folder else (0o600, stat.S_ISREG)
-    if not right_kind(found.st_mode):
+    """Describe the problem with a path's type, owner or mode, and its remedy; None if it is private to this user."""
+    metadata = path.lstat()
+    private_mode, is_right_type = (0o700, stat.S_ISDIR) if folder else (0o600, stat.S_ISREG)
+    if not is_right_type(metadata.st_mode):
         return f"{path} is a link or a special file; put a plain one in its place"
-    if found.st_uid != os.geteuid():
-        return _wrong_owner(path, found.st_uid)
-    if stat.S_IMODE(found.st_mode) & _OTHERS:
-        return f"{path} is open to others (mode {stat.S_IMODE(found.st_mode):04o}); chmod {wanted:o} {path}"
+    if metadata.st_uid != os.geteuid():
+        return _describe_wrong_owner(path, metadata.st_uid)
+    if stat.S_IMODE(metadata.st_mode) & _GROUP_AND_OTHER_BITS:
+        return f"{path} is open to others (mode {stat.S_IMODE(metadata.st_mode):04o}); chmod {private_mode:o} {path}"
     return None
 
 
@@ -199,23 +199,23 @@ def check_access(*folders: Path) -> None:
             with contextlib.suppress(OSError):
                 owner = path.stat().st_uid
                 if path.is_dir() and owner != os.geteuid() and not os.access(path, os.X_OK, effective_ids=True):
-                    raise ComputerError(_wrong_owner(path, owner))
+                    raise ComputerError(_describe_wrong_owner(path, owner))
 
 
 def chown_advice(path: Path) -> str:
-    """The command that gives a path to this process's user."""
-    return f"run: sudo chown -R {_user_name(os.geteuid())} {shlex.quote(str(path.absolute()))}"
+    """Suggest the command that gives a path to this process's user."""
+    return f"run: sudo chown -R {_find_user_name(os.geteuid())} {shlex.quote(str(path.absolute()))}"
 
 
-def _wrong_owner(path: Path, owner: int) -> str:
-    name = _user_name(owner)
-    problem = f"{path} belongs to user {name}, not to {_user_name(os.geteuid())}"
+def _describe_wrong_owner(path: Path, owner: int) -> str:
+    name = _find_user_name(owner)
+    problem = f"{path} belongs to user {name}, not to {_find_user_name(os.geteuid())}"
     if owner == 0:
         return f"{problem}; {chown_advice(path)}"
     return f"{problem}; if the office runs as {name}, repeat this after 'sudo -u {name}'; if not, {chown_advice(path)}"
 
 
-def _user_name(uid: int) -> str:
+def _find_user_name(uid: int) -> str:
     try:
         return pwd.getpwuid(uid).pw_name
     except KeyError:
@@ -228,15 +228,15 @@ def _read_all(descriptor: int) -> bytes:
 
 
 def _write_all(descriptor: int, content: bytes) -> None:
-    done = 0
-    while done < len(content):
-        done += os.write(descriptor, content[done:])
+    written_bytes = 0
+    while written_bytes < len(content):
+        written_bytes += os.write(descriptor, content[written_bytes:])
 
 
 def _sync(descriptor: int) -> None:
-    """The contents, on the medium. macOS leaves data in the drive's memory unless asked by F_FULLFSYNC."""
-    full = getattr(fcntl, "F_FULLFSYNC", None)
-    if full is not None:
-        fcntl.fcntl(descriptor, full)
+    """Flush a file to the medium. macOS leaves data in the drive's cache unless asked by F_FULLFSYNC."""
+    full_sync = getattr(fcntl, "F_FULLFSYNC", None)
+    if full_sync is not None:
+        fcntl.fcntl(descriptor, full_sync)
     else:
         os.fdatasync(descriptor)

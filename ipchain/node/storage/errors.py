@@ -1,4 +1,4 @@
-"""How a store ends: errors and exit codes.
+"""The errors that stop a store, and their exit codes.
 
 A failed write or sync is never tried again: after a failed fsync the kernel may call the page clean although the disk
 does not have it, so the next success proves nothing (Rebello et al., "Can Applications Recover from fsync Failures?",
@@ -31,7 +31,7 @@ class StorageFull(StorageStopped):
 
 
 class RecordDamaged(IpchainError):
-    """A record that was about to leave the node is not what was written. It is now listed by `Store.missing`."""
+    """A record that was about to be sent differs from what was written. `Store.missing` now lists it."""
 
     def __init__(self, place: int, digest: bytes | None) -> None:
         expected = "an unknown hash" if digest is None else digest.hex()

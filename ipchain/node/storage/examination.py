@@ -7,6 +7,7 @@ Not here: what the findings mean (`recovery.diagnosis`), and acting on them (`op
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from typing import Literal
 
 from ipchain.node.storage import quarantine_marks as evidence
 from ipchain.node.storage import tables, witness
@@ -17,7 +18,7 @@ from ipchain.recovery.diagnosis import Diagnosis, StoreFacts, StoreState, diagno
 from ipchain.recovery.record_chain import ChainCheck, check_chain
 
 Audit = Callable[[Sequence[bytes]], str | None]
-"""Whether the records, up to the first faulty one, replay to what was certified: None, or how they differ."""
+"""Replays the records up to the first faulty one. Returns how they differ from what was certified, or None."""
 
 
 class Obstacle(Exception):
@@ -30,7 +31,11 @@ class Obstacle(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Examined:
-    """The findings."""
+    """The findings of an examination.
+
+    `walked` is the result of checking the record chain, and `statement` the content of the witness file. `has_strays`
+    is true if a table has rows outside the valid positions.
+    """
 
     facts: StoreFacts
     walked: ChainCheck
@@ -44,7 +49,7 @@ class Examined:
 
 
 def check_database(database: Database, genesis: bytes) -> None:
-    """The settings, and whose file it is. Raises Obstacle and DatabaseFault."""
+    """Check the file's format, tables and owner. Raises Obstacle and DatabaseFault."""
     application, version = tables.application(database)
     if application != tables.APPLICATION_ID:
         raise Obstacle(StoreState.FOREIGN, f"application id {application!r}")
@@ -58,10 +63,10 @@ def check_database(database: Database, genesis: bytes) -> None:
 
 
 def check_settings(database: Database) -> None:
-    """Every setting in force, read back. Raises Obstacle and DatabaseFault."""
-    words = apply_settings(database)
-    if words is not None:
-        raise Obstacle(StoreState.UNSAFE, words)
+    """Apply every setting and read it back. Raises Obstacle and DatabaseFault."""
+    problem = apply_settings(database)
+    if problem is not None:
+        raise Obstacle(StoreState.UNSAFE, problem)
 
 
 def examine(
@@ -72,26 +77,27 @@ def examine(
     *,
     with_records: bool = False,
 ) -> Examined:
-    """Look at pages, records, witness and marks. Raises Obstacle for malformed pages, DatabaseFault and OSError."""
+    """Check pages, records, witness and marks. Raises Obstacle for malformed pages, DatabaseFault and OSError."""
     structure = tables.structure(database)
     if structure != "ok":
         raise Obstacle(StoreState.MALFORMED, structure)
-    is_there = witness.NAME in folder.names()
-    said = witness.statement(genesis, folder.read(witness.NAME) if is_there else b"")
+    has_witness = witness.NAME in folder.names()
+    statement = witness.statement(genesis, folder.read(witness.NAME) if has_witness else b"")
     extent = tables.extent(database)
-    walked = check_chain(
+    chain_check = check_chain(
         tables.entries(database, 1, extent.last),
         genesis,
-        witness=said.newest,
+        witness=statement.newest,
         with_bodies=with_records or audit is not None,
     )
+    unusable_witness: Literal["damaged", "missing"] = "damaged" if has_witness else "missing"
     facts = facts_of(
-        walked,
-        said.newest,
-        witness="valid" if said.newest else "damaged" if is_there else "missing",
+        chain_check,
+        statement.newest,
+        witness="valid" if statement.newest else unusable_witness,
         marks=evidence.marks(folder),
         is_copy=tables.is_copy(database),
         has_strays=extent.has_strays,
-        root=None if audit is None else audit(walked.sound_prefix),
+        root=None if audit is None else audit(chain_check.sound_prefix),
     )
-    return Examined(facts, walked, said, extent.has_strays)
+    return Examined(facts, chain_check, statement, extent.has_strays)

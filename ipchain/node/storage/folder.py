@@ -28,22 +28,22 @@ class OpenFile(Protocol):
 
 
 class FolderLocked(Exception):
-    """Another process has this folder."""
+    """Another process holds the lock on this folder."""
 
 
 class NodeFolder(Protocol):
     """One folder. Names are plain names of files in it."""
 
     def make(self) -> None:
-        """The folder itself, for its owner alone, durably; one that is there stays as it is."""
+        """Create the folder durably, private to its owner. An existing one stays as it is."""
         ...
 
     def exposure(self, names: Sequence[str]) -> str | None:
-        """How others than the owner can get at the folder or these files, with the remedy; None when they cannot."""
+        """Describe how other users can reach the folder or these files, with the remedy; None if they cannot."""
         ...
 
     def lock(self) -> None:
-        """Take the folder for this process, until `unlock` or the end. Raises FolderLocked."""
+        """Lock the folder until `unlock` or the end of the process. Raises FolderLocked."""
         ...
 
     def unlock(self) -> None:
@@ -51,19 +51,19 @@ class NodeFolder(Protocol):
         ...
 
     def names(self) -> Sequence[str]:
-        """The files in it, sorted; none when the folder does not exist."""
+        """List the files, sorted; empty if the folder does not exist."""
         ...
 
     def read(self, name: str) -> bytes:
-        """The whole file."""
+        """Read a whole file."""
         ...
 
     def head(self, name: str, size_bytes: int) -> bytes:
-        """The first bytes of a file, or all of it where there are fewer."""
+        """Read the first `size_bytes` of a file, or all of a shorter one."""
         ...
 
     def create(self, name: str, content: bytes) -> None:
-        """A new file for its owner alone, its content durable; its name is durable only after `sync`."""
+        """Create a private file and sync its content. Its name is durable only after `sync`."""
         ...
 
     def rewrite(self, name: str) -> None:
@@ -71,23 +71,23 @@ class NodeFolder(Protocol):
         ...
 
     def lengthen(self, name: str, size_bytes: int) -> None:
-        """Write zeros behind the end of an existing file until it is so long, and sync; a longer one stays as it is."""
+        """Extend an existing file with zeros to this size, and sync. A longer one stays as it is."""
         ...
 
     def reserve(self, name: str, size_bytes: int) -> None:
-        """A new file whose blocks are really taken from the disk."""
+        """Create a file with its disk blocks allocated."""
         ...
 
     def open(self, name: str) -> OpenFile:
-        """An existing file, to be written in place."""
+        """Open an existing file for writing in place."""
         ...
 
     def rename(self, name: str, new_name: str) -> None:
-        """Durable only after `sync`."""
+        """Rename a file; this is durable only after `sync`."""
         ...
 
     def remove(self, name: str) -> None:
-        """Durable only after `sync`."""
+        """Remove a file; this is durable only after `sync`."""
         ...
 
     def sync(self) -> None:
@@ -95,13 +95,13 @@ class NodeFolder(Protocol):
         ...
 
     def free_bytes(self) -> int:
-        """How much room the disk has for this user."""
+        """Return the disk space available to this user."""
         ...
 
     def connect(self, name: str, *, read_only: bool = False) -> Database:
-        """The database in an existing file."""
+        """Connect to the database in an existing file."""
         ...
 
 
 Home = Callable[[Path], NodeFolder]
-"""Makes the folder of a path, without touching the disk."""
+"""Builds the `NodeFolder` for a path, without touching the disk."""

@@ -25,7 +25,7 @@ PAGE: Final = 16
 """Blocks that are read at once."""
 
 PAGES: Final = 4
-"""So many pages are kept."""
+"""The number of cached pages."""
 
 RECORDS_PAGE: Final = 512
 """Records that are read at once by an office that starts."""
@@ -34,54 +34,54 @@ RECORDS_PAGE: Final = 512
 class StoredLedger:
     """The blocks in a store, by height. Implements `Archive`."""
 
-    __slots__ = ("_pages", "_places", "_store", "_thread")
+    __slots__ = ("_pages", "_positions", "_store", "_thread")
 
     def __init__(self, store: Store, thread: ThreadPoolExecutor) -> None:
         self._store = store
         self._thread = thread
-        self._places = array("Q")
+        self._positions = array("Q")
         self._pages: dict[int, tuple[BlockRecord, ...]] = {}
-        """Those that were read last, the oldest first, by their number."""
+        """The cached pages by number, oldest first."""
 
     def entered(self, after: int, records: Sequence[Record]) -> None:
-        """These records are durable, in the places that follow `after`."""
-        for place, record in enumerate(records, after + 1):
+        """Index the blocks among these durable records, which follow the position `after`."""
+        for position, record in enumerate(records, after + 1):
             if type(record) is BlockRecord:
                 invariant(
-                    record.header.height == len(self._places) + 1,
+                    record.header.height == len(self._positions) + 1,
                     "stored-ledger.no-gap",
                     height=record.header.height,
-                    held=len(self._places),
+                    held=len(self._positions),
                 )
-                self._places.append(place)
+                self._positions.append(position)
 
     @property
     def height(self) -> Height:
-        """So many blocks are durable."""
-        return len(self._places)
+        """The number of durable blocks."""
+        return len(self._positions)
 
     def read(self, height: Height) -> BlockRecord:
-        """The block at this height; 1 <= height <= self.height. Raises RecordDamaged and StorageStopped."""
-        number, at = divmod(height - 1, PAGE)
-        page = self._pages.get(number, ())
-        if at >= len(page):  # not read yet, or when the ledger was shorter
-            self._pages.pop(number, None)
+        """Read the block at this height; 1 <= height <= self.height. Raises RecordDamaged and StorageStopped."""
+        page_number, offset = divmod(height - 1, PAGE)
+        page = self._pages.get(page_number, ())
+        if offset >= len(page):  # not read yet, or when the ledger was shorter
+            self._pages.pop(page_number, None)
             if len(self._pages) >= PAGES:
                 del self._pages[next(iter(self._pages))]
-            places = self._places[number * PAGE : (number + 1) * PAGE]
-            page = self._pages[number] = self._thread.submit(self._read, places).result()
-        return page[at]
+            positions = self._positions[page_number * PAGE : (page_number + 1) * PAGE]
+            page = self._pages[page_number] = self._thread.submit(self._read, positions).result()
+        return page[offset]
 
-    def _read(self, places: Sequence[int]) -> tuple[BlockRecord, ...]:
-        """In the store's thread."""
-        first = places[0]
-        bodies = self._store.read(first, places[-1])
-        found: list[BlockRecord] = []
-        for place in places:
-            record = restored(bodies[place - first])
-            assert isinstance(record, BlockRecord), place
-            found.append(record)
-        return tuple(found)
+    def _read(self, positions: Sequence[int]) -> tuple[BlockRecord, ...]:
+        """Read the blocks at these positions. Runs in the store's thread."""
+        first = positions[0]
+        bodies = self._store.read(first, positions[-1])
+        blocks: list[BlockRecord] = []
+        for position in positions:
+            record = restored(bodies[position - first])
+            assert isinstance(record, BlockRecord), position
+            blocks.append(record)
+        return tuple(blocks)
 
 
 class StoredRecords(Sequence[Record]):
@@ -99,7 +99,7 @@ class StoredRecords(Sequence[Record]):
         self._ledger = ledger
         self._first = 0
         self._bodies: Sequence[bytes] = ()
-        """Those from `_first` on that were read last."""
+        """The page that was read last; it begins at the index `_first`."""
 
     def __len__(self) -> int:
         return self._count
@@ -112,16 +112,16 @@ class StoredRecords(Sequence[Record]):
 
     def __getitem__(self, index: int | slice) -> Record | Sequence[Record]:
         if isinstance(index, slice):
-            return [self[at] for at in range(*index.indices(self._count))]
+            return [self[element_index] for element_index in range(*index.indices(self._count))]
         if not -self._count <= index < self._count:
             raise IndexError(index)
         index %= self._count
-        at = index - self._first
-        if not 0 <= at < len(self._bodies):
-            self._first, at = index - index % RECORDS_PAGE, index % RECORDS_PAGE
+        offset = index - self._first
+        if not 0 <= offset < len(self._bodies):
+            self._first, offset = index - index % RECORDS_PAGE, index % RECORDS_PAGE
             last = min(self._first + RECORDS_PAGE, self._count)
             self._bodies = self._thread.submit(self._store.read_again, self._first + 1, last).result()
-        record = restored(self._bodies[at])
+        record = restored(self._bodies[offset])
         if type(record) is BlockRecord and record.header.height > self._ledger.height:
             self._ledger.entered(index, (record,))
         return record

@@ -15,15 +15,15 @@ from ipchain.node.storage.sqlite import SqliteDatabase
 
 
 def records_in(data: Path) -> tuple[Record, ...]:
-    """All durable records of a stopped office, oldest first.
+    """Read all durable records of a stopped office, oldest first.
 
     It reads a copy, because opening a store also repairs it.
     """
-    with TemporaryDirectory(dir=data.parent) as aside:
+    with TemporaryDirectory(dir=data.parent) as scratch_folder:
         for name in (DATABASE, LOG):
             if (data / name).exists():
-                shutil.copyfile(data / name, Path(aside, name))
-        database = SqliteDatabase(Path(aside, DATABASE))
+                shutil.copyfile(data / name, Path(scratch_folder, name))
+        database = SqliteDatabase(Path(scratch_folder, DATABASE))
         try:
             last = tables.extent(database).last
             return tuple(restored(entry.written.body) for entry in tables.entries(database, 1, last) if entry.written)

@@ -35,18 +35,18 @@ from ipchain.recovery.diagnosis import Action, Diagnosis, StoreFacts, StoreRefus
 from ipchain.recovery.record_chain import StoreIdentity, check_chain
 
 OWN = (DATABASE, LOG, witness.NAME, room.NAME, LOCK)
-"""The files whose owner and mode are looked at."""
+"""The files whose owner and mode are checked."""
 
-_BEGINNING = b"SQLite format 3\0"
-"""Of every database (sqlite.org/fileformat2.html, 1.3.1)."""
+_SQLITE_MAGIC = b"SQLite format 3\0"
+"""The first bytes of every database (sqlite.org/fileformat2.html, 1.3.1)."""
 
 
 @dataclass(frozen=True, slots=True)
 class OpenedStore:
-    """A store, the row it was found in, and its records.
+    """An open store, the diagnosis of its state (`found`), and its records.
 
-    `sound` is how many it begins with that are sound: all, or those before the first faulty one. `records` are their
-    canonical bytes in the order of writing, unless it was opened without them.
+    `sound` is the number of intact records at its beginning: all, or those before the first faulty one. `records` are
+    their canonical bytes in the order of writing, unless the store was opened without them.
     """
 
     store: Store
@@ -58,21 +58,21 @@ class OpenedStore:
 def create_store(
     folder: Path, identity: StoreIdentity, *, limits: ReserveLimits | None = None, home: Home = FolderOnDisk
 ) -> None:
-    """The empty store of an office that takes its seat. Makes the folder when there is none.
+    """Create the empty store of a new member, and its folder if necessary.
 
     Raises UsageError where there is, or was, a store; StoreRefused when the folder is locked, open to others or full.
     A power cut in between leaves no store; call it again.
     """
-    place = home(folder)
+    node_folder = home(folder)
     genesis = identity.genesis
-    with _refusals(), ExitStack() as ends:
-        place.make()
-        _take(place, ends)
-        _check_nothing_was_here(place, genesis)
-        room.take(place, limits or ReserveLimits())
-        if witness.NAME not in place.names():
-            put_file(place, witness.NAME, witness.fresh(genesis, Slot(0, genesis)))
-        put_database(place, DATABASE, lambda database: tables.lay_out(database, genesis))
+    with _convert_to_refusals(), ExitStack() as cleanup:
+        node_folder.make()
+        _lock_folder(node_folder, cleanup)
+        _check_nothing_was_here(node_folder, genesis)
+        room.take(node_folder, limits or ReserveLimits())
+        if witness.NAME not in node_folder.names():
+            put_file(node_folder, witness.NAME, witness.fresh(genesis, Slot(0, genesis)))
+        put_database(node_folder, DATABASE, lambda database: tables.lay_out(database, genesis))
 
 
 def open_store(
@@ -84,36 +84,37 @@ def open_store(
     home: Home = FolderOnDisk,
     with_records: bool = True,
 ) -> OpenedStore:
-    """Open what `create_store` made. Every row of the table either opens or raises StoreRefused.
+    """Open an existing store. Depending on the diagnosis, it either opens or raises StoreRefused.
 
     `audit` replays the records and says how the outcome differs from what was certified, if it does. All further calls
-    must come from the thread that opened. Without `with_records` memory needs no room for them; they can be read later.
+    must come from the same thread. With `with_records=False`, the records are not loaded; they can be read later.
     """
-    place = home(folder)
-    genesis, sizes = identity.genesis, limits or ReserveLimits()
-    with _refusals(), ExitStack() as undo:
-        if DATABASE not in place.names():
+    node_folder = home(folder)
+    genesis = identity.genesis
+    reserve_limits = limits or ReserveLimits()
+    with _convert_to_refusals(), ExitStack() as undo:
+        if DATABASE not in node_folder.names():
             raise Obstacle(StoreState.ABSENT, str(folder))
-        _take(place, undo)
-        room.take(place, sizes)
-        with _evidence_of_failure(place):
-            _check_is_database(place)
-        place.sync()
+        _lock_folder(node_folder, undo)
+        room.take(node_folder, reserve_limits)
+        with _keep_evidence_on_failure(node_folder):
+            _check_is_database(node_folder)
+        node_folder.sync()
         for name in (LOG, witness.NAME):  # in this order: a witness must not get ahead of the log
-            if name in place.names():
-                place.rewrite(name)
-        database = place.connect(DATABASE)
+            if name in node_folder.names():
+                node_folder.rewrite(name)
+        database = node_folder.connect(DATABASE)
         undo.callback(database.close)
-        with _evidence_of_failure(place):
+        with _keep_evidence_on_failure(node_folder):
             check_settings(database)
             check_database(database, genesis)
-            examined = examine(place, database, genesis, audit, with_records=with_records)
-            found = examined.judged
-            _act(place, database, examined, found)
+            examined = examine(node_folder, database, genesis, audit, with_records=with_records)
+            diagnosis = examined.judged
+            _apply_recovery_rule(node_folder, database, examined, diagnosis)
         # If this fails, the log may have the contents of deposits, so it is not copied as evidence.
         if tables.is_copy(database):
-            vault.unpack(database, place)
-        opened = _hand_out(home, place, database, genesis, sizes, examined, found)
+            vault.unpack(database, node_folder)
+        opened = _hand_out(home, node_folder, database, genesis, reserve_limits, examined, diagnosis)
         undo.pop_all()
         return opened
 
@@ -123,14 +124,14 @@ def copy_store(folder: Path, to: Path, *, home: Home = FolderOnDisk) -> None:
 
     Raises UsageError if the file exists, StoreRefused or ComputerError if there is nothing to copy.
     """
-    place = home(folder)
-    with _refusals(), ExitStack() as ends:
-        if DATABASE not in place.names():
+    node_folder = home(folder)
+    with _convert_to_refusals(), ExitStack() as cleanup:
+        if DATABASE not in node_folder.names():
             raise Obstacle(StoreState.ABSENT, str(folder))
-        _take(place, ends)
-        source = place.connect(DATABASE, read_only=True)
-        ends.callback(source.close)
-        copy_database(source, home(to.absolute().parent), to.name, place)
+        _lock_folder(node_folder, cleanup)
+        source = node_folder.connect(DATABASE, read_only=True)
+        cleanup.callback(source.close)
+        copy_database(source, home(to.absolute().parent), to.name, node_folder)
 
 
 def restore_store(
@@ -141,84 +142,84 @@ def restore_store(
     limits: ReserveLimits | None = None,
     home: Home = FolderOnDisk,
 ) -> None:
-    """Put a backup in the place of a store that is gone. What is opened there afterwards is in quarantine for good.
+    """Restore a backup in place of a lost store. The restored store is in quarantine permanently.
 
     Raises UsageError where there is a store, StoreRefused when the backup is damaged or another office's.
     """
-    place, shelf = home(folder), home(backup.parent)
+    node_folder, backup_folder = home(folder), home(backup.parent)
     genesis = identity.genesis
-    with _refusals(), ExitStack() as ends:
-        place.make()
-        _take(place, ends)
-        if DATABASE in place.names():
+    with _convert_to_refusals(), ExitStack() as cleanup:
+        node_folder.make()
+        _lock_folder(node_folder, cleanup)
+        if DATABASE in node_folder.names():
             raise UsageError(f"there is a store in {folder}; move it away first")
-        if LOG in place.names():
-            # A log without its database would be played into the restored one.
-            evidence.keep(place)
-            place.remove(LOG)
-            place.sync()
-        room.take(place, limits or ReserveLimits())
-        source = shelf.connect(backup.name, read_only=True)
-        ends.callback(source.close)
+        if LOG in node_folder.names():
+            # A log without its database would be replayed into the restored one.
+            evidence.keep(node_folder)
+            node_folder.remove(LOG)
+            node_folder.sync()
+        room.take(node_folder, limits or ReserveLimits())
+        source = backup_folder.connect(backup.name, read_only=True)
+        cleanup.callback(source.close)
         check_database(source, genesis)
-        put_database(place, DATABASE, lambda target: _restore(source, target, genesis))
+        put_database(node_folder, DATABASE, lambda target: _restore(source, target, genesis))
 
 
 # ---- how it is opened ---------------------------------------------------------------------------
 
 
-def _act(place: NodeFolder, database: Database, examined: Examined, found: Diagnosis) -> None:
-    """Apply the recovery rule."""
-    walked = examined.walked
-    match found.row.action:
+def _apply_recovery_rule(node_folder: NodeFolder, database: Database, examined: Examined, diagnosis: Diagnosis) -> None:
+    """Cut, repair, quarantine or refuse the store, as the diagnosis demands."""
+    chain_check = examined.walked
+    match diagnosis.row.action:
         case Action.START:
             pass
         case Action.CUT:
-            first = walked.faults[0].place
-            _in_one_transaction(database, lambda: tables.cut(database, first))
-            walked.cut(first)
-            _mend(database, examined)
+            first_faulty = chain_check.faults[0].place
+            _in_one_transaction(database, lambda: tables.cut(database, first_faulty))
+            chain_check.cut(first_faulty)
+            _rewrite_repaired_rows(database, examined)
         case Action.MEND:
-            _mend(database, examined)
+            _rewrite_repaired_rows(database, examined)
         case Action.REPAIR:
-            evidence.keep(place)
+            evidence.keep(node_folder)
         case Action.QUARANTINE:
-            if found.case is StoreState.QUARANTINED:
-                evidence.renew(place)
+            if diagnosis.case is StoreState.QUARANTINED:
+                evidence.renew(node_folder)
                 return
-            evidence.keep(place)
-            if found.case is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
-                evidence.mark(place, found.case, f"{found}\n")
+            evidence.keep(node_folder)
+            if diagnosis.case is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
+                evidence.mark(node_folder, diagnosis.case, f"{diagnosis}\n")
         case Action.HALT | Action.REFUSE:
-            evidence.keep(place)
-            raise StoreRefused(found)
+            evidence.keep(node_folder)
+            raise StoreRefused(diagnosis)
         case _:
-            assert_never(found.row.action)
+            assert_never(diagnosis.row.action)
 
 
 def _hand_out(
     home: Home,
-    place: NodeFolder,
+    node_folder: NodeFolder,
     database: Database,
     genesis: bytes,
     limits: ReserveLimits,
     examined: Examined,
-    found: Diagnosis,
+    diagnosis: Diagnosis,
 ) -> OpenedStore:
-    walked = examined.walked
-    records = () if walked.bodies is None else walked.sound_prefix
-    sound, walked.bodies = walked.sound, None
-    speaker = None
-    if found.row.action is not Action.QUARANTINE:
-        speaker = Witness(place, genesis, examined.statement.next_slot)
-    if speaker is not None and found.may_promise:
-        speaker.write(Slot(walked.last, walked.head))
-        room.lengthen(place, LOG, limits)
-    parts = Parts(home, place, database, speaker, genesis, limits, found, walked)
-    return OpenedStore(Store(parts), found, sound, records)
+    chain_check = examined.walked
+    records = () if chain_check.bodies is None else chain_check.sound_prefix
+    intact_count, chain_check.bodies = chain_check.sound, None
+    witness_writer = None
+    if diagnosis.row.action is not Action.QUARANTINE:
+        witness_writer = Witness(node_folder, genesis, examined.statement.next_slot)
+    if witness_writer is not None and diagnosis.may_promise:
+        witness_writer.write(Slot(chain_check.last, chain_check.head))
+        room.lengthen(node_folder, LOG, limits)
+    parts = Parts(home, node_folder, database, witness_writer, genesis, limits, diagnosis, chain_check)
+    return OpenedStore(Store(parts), diagnosis, intact_count, records)
 
 
-def _mend(database: Database, examined: Examined) -> None:
+def _rewrite_repaired_rows(database: Database, examined: Examined) -> None:
     rows = [(mend.seal, mend.body) for mend in examined.walked.mends]
     if rows or examined.has_strays:
         _in_one_transaction(database, lambda: tables.replace(database, rows, examined.walked.last))
@@ -229,10 +230,12 @@ def _restore(source: Database, target: Database, genesis: bytes) -> None:
     tables.enter_log(target)
     tables.mark_as_copy(target)
     structure = tables.structure(target)
-    walked = check_chain(tables.entries(target, 1, tables.extent(target).last), genesis, with_bodies=False)
-    if structure != "ok" or walked.faults:
-        places = ", ".join(str(fault.place) for fault in walked.faults[:10])
-        raise Obstacle(StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {places or 'none'}")
+    chain_check = check_chain(tables.entries(target, 1, tables.extent(target).last), genesis, with_bodies=False)
+    if structure != "ok" or chain_check.faults:
+        faulty_positions = ", ".join(str(fault.place) for fault in chain_check.faults[:10])
+        raise Obstacle(
+            StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {faulty_positions or 'none'}"
+        )
     tables.checkpoint(target, "TRUNCATE")
 
 
@@ -245,60 +248,62 @@ def _in_one_transaction(database: Database, change: Callable[[], None]) -> None:
 # ---- what stops it ------------------------------------------------------------------------------
 
 
-def _take(place: NodeFolder, ends: ExitStack) -> None:
-    """Look at owner and mode, and lock; the lock ends with `ends`."""
-    words = place.exposure(OWN)
-    if words is not None:
-        raise Obstacle(StoreState.EXPOSED, words)
-    place.lock()
-    ends.callback(place.unlock)
+def _lock_folder(node_folder: NodeFolder, cleanup: ExitStack) -> None:
+    """Check owner and mode, then lock the folder until `cleanup` closes."""
+    problem = node_folder.exposure(OWN)
+    if problem is not None:
+        raise Obstacle(StoreState.EXPOSED, problem)
+    node_folder.lock()
+    cleanup.callback(node_folder.unlock)
 
 
-def _check_is_database(place: NodeFolder) -> None:
-    """SQLite takes an empty file for a new database, and a log beside it for a leftover, which it deletes."""
-    if place.head(DATABASE, len(_BEGINNING)) != _BEGINNING:
+def _check_is_database(node_folder: NodeFolder) -> None:
+    """Reject a file that is no database. SQLite takes an empty file for a new one, and deletes the log beside it."""
+    if node_folder.head(DATABASE, len(_SQLITE_MAGIC)) != _SQLITE_MAGIC:
         raise Obstacle(StoreState.MALFORMED, f"{DATABASE} does not begin like a database")
 
 
-def _check_nothing_was_here(place: NodeFolder, genesis: bytes) -> None:
-    """Only what an earlier attempt at creating has left may be there."""
-    names = place.names()
+def _check_nothing_was_here(node_folder: NodeFolder, genesis: bytes) -> None:
+    """Raise UsageError unless the folder holds at most the leftovers of an interrupted `create_store`."""
+    names = node_folder.names()
     if DATABASE in names:
         raise UsageError("there is a store already; leave out --new, and it is opened")
-    untouched = witness.NAME not in names or place.read(witness.NAME) == witness.fresh(genesis, Slot(0, genesis))
-    if LOG in names or evidence.marks(place) or not untouched:
+    untouched = witness.NAME not in names or node_folder.read(witness.NAME) == witness.fresh(genesis, Slot(0, genesis))
+    if LOG in names or evidence.marks(node_folder) or not untouched:
         raise UsageError("there are remains of a store; an office that lost its disk needs a new consensus key")
 
 
 @contextmanager
-def _evidence_of_failure(place: NodeFolder) -> Iterator[None]:
+def _keep_evidence_on_failure(node_folder: NodeFolder) -> Iterator[None]:
     """Keep copies before the connection is closed, which may move the log."""
     try:
         yield
     except (Obstacle, DatabaseFault, OSError) as error:
         try:
-            evidence.keep(place)
-        except OSError as second:
-            error.add_note(f"no evidence could be kept: {second}")
+            evidence.keep(node_folder)
+        except OSError as copy_error:
+            error.add_note(f"no evidence could be kept: {copy_error}")
         raise
 
 
 @contextmanager
-def _refusals() -> Iterator[None]:
+def _convert_to_refusals() -> Iterator[None]:
     """Convert an error into StoreRefused with the matching state."""
     try:
         yield
     except Obstacle as error:
-        raise _refused(error.case, error) from error
+        raise _build_refusal(error.case, error) from error
     except FolderLocked as error:
-        raise _refused(StoreState.LOCKED, error) from error
+        raise _build_refusal(StoreState.LOCKED, error) from error
     except DatabaseFault as error:
         cases = {Trouble.FULL: StoreState.NO_ROOM, Trouble.BUSY: StoreState.LOCKED}
-        raise _refused(cases.get(error.trouble, StoreState.MALFORMED), error) from error
+        raise _build_refusal(cases.get(error.trouble, StoreState.MALFORMED), error) from error
     except OSError as error:
-        raise _refused(StoreState.NO_ROOM if error.errno in room.ERRNOS else StoreState.MALFORMED, error) from error
+        raise _build_refusal(
+            StoreState.NO_ROOM if error.errno in room.ERRNOS else StoreState.MALFORMED, error
+        ) from error
 
 
-def _refused(case: StoreState, error: Exception) -> StoreRefused:
-    words = "; ".join([str(error), *getattr(error, "__notes__", ())])
-    return StoreRefused(diagnose(StoreFacts(obstacle=case), words))
+def _build_refusal(case: StoreState, error: Exception) -> StoreRefused:
+    message = "; ".join([str(error), *getattr(error, "__notes__", ())])
+    return StoreRefused(diagnose(StoreFacts(obstacle=case), message))

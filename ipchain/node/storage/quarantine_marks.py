@@ -24,21 +24,21 @@ _COPY: Final = "evidence."
 
 
 def marks(folder: NodeFolder) -> tuple[str, ...]:
-    """The states that this folder is marked with, sorted."""
+    """List the states that this folder is marked with, sorted."""
     return tuple(
         name.removeprefix(_MARK) for name in folder.names() if name.startswith(_MARK) and not name.endswith(".making")
     )
 
 
-def mark(folder: NodeFolder, row: str, words: str) -> None:
-    """Put the mark, durably."""
-    put_file(folder, f"{_MARK}{row}", words.encode())
+def mark(folder: NodeFolder, state: str, words: str) -> None:
+    """Write the mark for this state durably."""
+    put_file(folder, f"{_MARK}{state}", words.encode())
 
 
 def renew(folder: NodeFolder) -> None:
     """Write every mark again, because it may exist only in the page cache."""
-    for row in marks(folder):
-        put_file(folder, f"{_MARK}{row}", folder.read(f"{_MARK}{row}"))
+    for state in marks(folder):
+        put_file(folder, f"{_MARK}{state}", folder.read(f"{_MARK}{state}"))
 
 
 def keep(folder: NodeFolder) -> None:

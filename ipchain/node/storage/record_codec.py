@@ -22,22 +22,22 @@ _PROOFS: Final[Any] = reduce(or_, (model.certificate.struct for model in MODELS.
 
 
 def readable(kind: type[Struct]) -> type[Struct]:
-    """The same struct, but for its proof, which can be decoded."""
+    """Build a copy of a struct type whose `proof` is the union of all proof types, so that it can be decoded."""
     types: dict[str, Any] = get_type_hints(kind) | {"proof": _PROOFS}
-    fields = [(one.name, types[one.name], one.default) for one in structs.fields(kind)]
+    fields = [(field.name, types[field.name], field.default) for field in structs.fields(kind)]
     return defstruct(kind.__name__, fields, frozen=True, array_like=True, tag=kind.__struct_config__.tag)
 
 
-def plain(read: Struct, kind: type[Proven]) -> Proven:
-    """What was decoded as `readable(kind)`, as that kind."""
-    return kind(*(getattr(read, name) for name in kind.__struct_fields__))
+def plain(decoded: Struct, kind: type[Proven]) -> Proven:
+    """Convert a struct that was decoded with its decodable type back into `kind`."""
+    return kind(*(getattr(decoded, name) for name in kind.__struct_fields__))
 
 
-_READABLE: Final[Any] = reduce(or_, (readable(kind) if kind is BlockRecord else kind for kind in KINDS))
-_DECODER: Final[msgpack.Decoder[Record]] = msgpack.Decoder(_READABLE)
+_RECORD_TYPES: Final[Any] = reduce(or_, (readable(kind) if kind is BlockRecord else kind for kind in KINDS))
+_DECODER: Final[msgpack.Decoder[Record]] = msgpack.Decoder(_RECORD_TYPES)
 
 
 def restored(body: bytes) -> Record:
-    """The record that `stored` made these bytes of; the store has proven that they are the same."""
+    """Decode the bytes of a record, which the store has already verified."""
     record = _DECODER.decode(body)
     return record if type(record) in KINDS else plain(record, BlockRecord)

@@ -15,12 +15,12 @@ NAME: Final = "reserve"
 ERRNOS: Final = (errno.ENOSPC, errno.EDQUOT)
 """Error numbers for a full disk."""
 
-_MAKING: Final = "reserve.making"
+_TEMPORARY_NAME: Final = "reserve.making"
 
 
 @dataclass(frozen=True, slots=True)
 class ReserveLimits:
-    """Sizes of a store."""
+    """The disk-space limits of a store."""
 
     reserve_bytes: int = 16 << 20
     """Space reserved for completing the last write."""
@@ -33,24 +33,24 @@ class ReserveLimits:
 
     @property
     def log_bytes(self) -> int:
-        """How long the write-ahead log may become: as its pages are not counted but guessed, half as much again."""
+        """The expected maximum size of the write-ahead log, with a margin of 50% because its pages are estimated."""
         return self.checkpoint_pages * 4096 * 3 // 2
 
 
 def take(folder: NodeFolder, limits: ReserveLimits) -> None:
-    """Make the reserve if it is not there whole. Raises OSError when there is no room for it."""
+    """Create the reserve file unless a complete one exists. Raises OSError if there is no space for it."""
     names = folder.names()
     if NAME in names:
         return
-    if _MAKING in names:
-        folder.remove(_MAKING)
-    folder.reserve(_MAKING, limits.reserve_bytes)
-    folder.rename(_MAKING, NAME)
+    if _TEMPORARY_NAME in names:
+        folder.remove(_TEMPORARY_NAME)
+    folder.reserve(_TEMPORARY_NAME, limits.reserve_bytes)
+    folder.rename(_TEMPORARY_NAME, NAME)
     folder.sync()
 
 
 def lengthen(folder: NodeFolder, log: str, limits: ReserveLimits) -> None:
-    """Give the write-ahead log its later length now, where there is room enough for that.
+    """Extend the write-ahead log to its full size now, if the disk has enough space.
 
     While a file grows, every sync writes its length too, and the file system makes that wait for whatever else changes
     on it. SQLite reads no further than the last page that it wrote.

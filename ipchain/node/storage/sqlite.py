@@ -1,6 +1,6 @@
-"""The database of the product: `sqlite3` of the standard library.
+"""Implements `Database` with `sqlite3` of the standard library.
 
-Not here: what is asked of it (`database`, `tables`).
+Not here: the settings and statements (`database`, `tables`).
 """
 
 import sqlite3
@@ -11,7 +11,7 @@ from typing import Final, cast
 from ipchain.errors import invariant
 from ipchain.node.storage.database import Database, DatabaseFault, SqlValue, Trouble
 
-_TROUBLES: Final = {
+_FAULT_KINDS: Final = {
     sqlite3.SQLITE_FULL: Trouble.FULL,
     sqlite3.SQLITE_CORRUPT: Trouble.MALFORMED,
     sqlite3.SQLITE_NOTADB: Trouble.MALFORMED,
@@ -24,7 +24,7 @@ _NO_CHECKPOINT_ON_CLOSE: Final = 1006
 """SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE."""
 
 _PRIMARY: Final = 0xFF
-"""The low byte of an error code is the kind; the rest says more."""
+"""The mask for the primary result code; the higher bits of an error code give details."""
 
 
 class SqliteDatabase:
@@ -39,15 +39,15 @@ class SqliteDatabase:
                 f"{path.absolute().as_uri()}?mode={mode}", timeout=0, isolation_level=None, uri=True
             )
         except sqlite3.Error as error:
-            raise _fault(error) from error
+            raise _convert_error(error) from error
         self._keep_log_on_close()
 
     def run(self, sql: str, values: Sequence[SqlValue] = ()) -> list[tuple[SqlValue, ...]]:
-        """Run one statement to its end; its rows."""
+        """Run one statement to completion and return its rows."""
         try:
             return cast("list[tuple[SqlValue, ...]]", self._connection.execute(sql, values).fetchall())
         except sqlite3.Error as error:
-            raise _fault(error) from error
+            raise _convert_error(error) from error
 
     @property
     def in_transaction(self) -> bool:
@@ -60,26 +60,26 @@ class SqliteDatabase:
         try:
             self._connection.backup(cast("SqliteDatabase", target)._connection)  # noqa: SLF001 - its own kind
         except sqlite3.Error as error:
-            raise _fault(error) from error
+            raise _convert_error(error) from error
 
     def close(self) -> None:
         """Close the connection."""
         try:
             self._connection.close()
         except sqlite3.Error as error:
-            raise _fault(error) from error
+            raise _convert_error(error) from error
 
     def _keep_log_on_close(self) -> None:
-        """Closing must not move the write-ahead log into the database: after a failed sync, or as evidence.
+        """Stop `close` from checkpointing: the write-ahead log must stay after a failed sync, or as evidence.
 
-        Python offers the switch from 3.12 on. Before, a store that died is closed with the process (`os._exit`).
+        Python offers the switch from 3.12 on. Before that, a failed store is closed with the process (`os._exit`).
         """
         configure = getattr(self._connection, "setconfig", None)
         if configure is not None:
             configure(_NO_CHECKPOINT_ON_CLOSE, True)
 
 
-def _fault(error: sqlite3.Error) -> DatabaseFault:
+def _convert_error(error: sqlite3.Error) -> DatabaseFault:
     code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & _PRIMARY
     name = getattr(error, "sqlite_errorname", type(error).__name__)
-    return DatabaseFault(_TROUBLES.get(code, Trouble.FAILED), f"{name}: {error}")
+    return DatabaseFault(_FAULT_KINDS.get(code, Trouble.FAILED), f"{name}: {error}")

@@ -39,7 +39,7 @@ from ipchain.recovery.record_kinds import StoredRecord
 
 @dataclass(frozen=True, slots=True)
 class Missing:
-    """A faulty place, and the exact hash of what was written there; None when no copy of the hash is proven."""
+    """The position of a damaged record, and the hash of what was written there; None if no copy of it is verified."""
 
     place: int
     digest: bytes | None
@@ -47,7 +47,7 @@ class Missing:
 
 @dataclass(frozen=True, slots=True)
 class Parts:
-    """What `opening` hands to a store."""
+    """What `opening` hands to a store. `found` is the diagnosis, `walked` the result of checking the record chain."""
 
     home: Home
     folder: NodeFolder
@@ -61,18 +61,18 @@ class Parts:
 
 
 class Store:
-    """Made by `opening.open_store`."""
+    """An open store, made by `opening.open_store`. A record's position (`place`) counts from 1."""
 
     __slots__ = (
         "_ended",
         "_faults",
         "_head",
-        "_is_let_go",
-        "_is_over",
+        "_is_closed",
+        "_is_reserve_used",
         "_last",
+        "_may_promise",
         "_pages",
         "_parts",
-        "_promises",
         "_stations",
     )
 
@@ -81,14 +81,14 @@ class Store:
         self._last = parts.walked.last
         self._head = parts.walked.head
         self._stations = parts.walked.stations
-        self._promises = parts.found.may_promise
+        self._may_promise = parts.found.may_promise
         self._faults = {fault.place: fault for fault in parts.walked.faults}
         self._pages = 0
-        self._is_over = False
-        self._is_let_go = False
+        self._is_reserve_used = False
+        self._is_closed = False
         self._ended: StorageStopped | None = None
 
-    # ---- what it knows ---------------------------------------------------------------------------
+    # ---- state -----------------------------------------------------------------------------------
 
     @property
     def last(self) -> int:
@@ -98,21 +98,21 @@ class Store:
     @property
     def may_promise(self) -> bool:
         """False in quarantine, and from the moment a damaged record is found until the store was opened again."""
-        return self._promises
+        return self._may_promise
 
     @property
     def takes_work(self) -> bool:
-        """False when the disk has little room left: finish, but take in nothing new. Costs one system call."""
-        return not self._is_over and self._parts.folder.free_bytes() >= self._parts.limits.low_bytes
+        """False when the disk is nearly full: finish current work, but accept no more. Costs one system call."""
+        return not self._is_reserve_used and self._parts.folder.free_bytes() >= self._parts.limits.low_bytes
 
     @property
     def must_halt(self) -> bool:
         """True once the reserve was used: the last append was written, the next one will not be."""
-        return self._is_over
+        return self._is_reserve_used
 
     def missing(self) -> tuple[Missing, ...]:
-        """The faulty places, in order."""
-        return tuple(Missing(place, self._faults[place].digest) for place in sorted(self._faults))
+        """List the damaged records, in order."""
+        return tuple(Missing(position, self._faults[position].digest) for position in sorted(self._faults))
 
     # ---- append ----------------------------------------------------------------------------------
 
@@ -122,10 +122,10 @@ class Store:
         Raises StorageStopped if a write, sync or checkpoint failed, StorageFull if there was no space.
         """
         self._check_alive()
-        if self._is_over:
+        if self._is_reserve_used:
             raise self._stop(StorageFull("the disk is full and the reserve is used"))
         invariant(
-            self._promises or all(record.kind != "safety" for record in records),
+            self._may_promise or all(record.kind != "safety" for record in records),
             "store.no-promise-in-quarantine",
             found=self._parts.found.case.value,
         )
@@ -133,10 +133,10 @@ class Store:
             return
         sealed: list[tuple[RecordLink, bytes]] = []
         head = self._head
-        for place, record in enumerate(records, self._last + 1):
-            one = seal(head, place, KIND_CODES[record.kind], record.body)
-            sealed.append((one, record.body))
-            head = one.chain
+        for position, record in enumerate(records, self._last + 1):
+            link = seal(head, position, KIND_CODES[record.kind], record.body)
+            sealed.append((link, record.body))
+            head = link.chain
         try:
             self._commit_with_reserve(sealed)
             # After the commit and before any message: an earlier witness would report a false loss after a power cut,
@@ -145,15 +145,15 @@ class Store:
                 self._parts.witness.write(Slot(self._last + len(sealed), head))
             self._last += len(sealed)
             self._head = head
-            self._stations |= {one.place: one.chain for one, _ in sealed if one.place % STATION == 0}
-            self._move_log(sealed)
+            self._stations |= {link.place: link.chain for link, _ in sealed if link.place % STATION == 0}
+            self._checkpoint_if_due(sealed)
         except (DatabaseFault, OSError) as error:
-            raise self._stop(_stopped("append", error)) from error
+            raise self._stop(_build_stop_error("append", error)) from error
 
     def _commit_with_reserve(self, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
-        """Commit; without room, once more with the room of the reserve.
+        """Commit; if the disk is full, release the reserve and commit again.
 
-        This is no second try of a failed sync: SQLite reports a full disk before anything counts as written.
+        This does not retry a failed sync: SQLite reports a full disk before anything counts as written.
         """
         try:
             self._commit(sealed)
@@ -167,7 +167,7 @@ class Store:
         """Free the reserve, once; no new append begins afterwards. Re-raises any fault other than a full disk."""
         if fault.trouble is not Trouble.FULL or not room.give_up(self._parts.folder):
             raise fault
-        self._is_over = True
+        self._is_reserve_used = True
 
     def _commit(self, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
         database = self._parts.database
@@ -175,10 +175,10 @@ class Store:
         tables.insert(database, sealed)
         database.run("COMMIT")
 
-    def _move_log(self, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
+    def _checkpoint_if_due(self, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
         """Move the write-ahead log into the database when it may have grown to its limit.
 
-        Without room it stays where it is: the records are as safe in the log.
+        If the disk is full, the log stays: the records are as safe there.
         """
         self._pages += 2 + sum(len(body) for _, body in sealed) // tables.PAGE_BYTES
         if self._pages < self._parts.limits.checkpoint_pages:
@@ -192,42 +192,42 @@ class Store:
     # ---- read ------------------------------------------------------------------------------------
 
     def read(self, first: int, last: int) -> tuple[bytes, ...]:
-        """The records from `first` to `last`, each proven again. 1 <= first <= last <= self.last.
+        """Read the records from `first` to `last`, verifying their chain. 1 <= first <= last <= self.last.
 
-        For whatever leaves the node. Raises RecordDamaged; the record is then listed by `missing`, and the store makes
-        no promise until it was repaired and opened again.
+        Use it for whatever leaves the node. Raises RecordDamaged; the record is then listed by `missing`, and the store
+        makes no promise until it was repaired and opened again.
         """
         self._check_alive()
-        there = 1 <= first <= last <= self._last
-        invariant(there, "store.reads-what-is-there", first=first, last=last, held=self._last)
+        is_in_range = 1 <= first <= last <= self._last
+        invariant(is_in_range, "store.reads-what-is-there", first=first, last=last, held=self._last)
         after = (first - 1) // STATION * STATION
         try:
-            found = tables.entries(self._parts.database, after + 1, last)
-            walked = check_chain(found, self._stations[after], after=after)
+            entries = tables.entries(self._parts.database, after + 1, last)
+            chain_check = check_chain(entries, self._stations[after], after=after)
         except DatabaseFault as error:
-            raise self._stop(_stopped("read", error)) from error
-        self._note(walked.faults)
-        assert walked.bodies is not None
-        bodies = walked.bodies[first - after - 1 :]
-        sound = tuple(body for body in bodies if body is not None)
-        if len(sound) < len(bodies):
-            bad = next(fault for fault in walked.faults if fault.place >= first)
-            raise RecordDamaged(bad.place, bad.digest)
-        return sound
+            raise self._stop(_build_stop_error("read", error)) from error
+        self._record_faults(chain_check.faults)
+        assert chain_check.bodies is not None
+        bodies = chain_check.bodies[first - after - 1 :]
+        intact_bodies = tuple(body for body in bodies if body is not None)
+        if len(intact_bodies) < len(bodies):
+            first_fault = next(fault for fault in chain_check.faults if fault.place >= first)
+            raise RecordDamaged(first_fault.place, first_fault.digest)
+        return intact_bodies
 
     def read_again(self, first: int, last: int) -> tuple[bytes, ...]:
-        """`read`, soon after the opening has proven everything: each record is held against its own hash alone."""
+        """Read like `read`, but check only each record's own hash. Use it soon after opening verified the chain."""
         self._check_alive()
         try:
-            found = tuple(tables.bodies(self._parts.database, first, last))
+            rows = tuple(tables.bodies(self._parts.database, first, last))
         except DatabaseFault as error:
-            raise self._stop(_stopped("read", error)) from error
-        if len(found) != last + 1 - first or any(digest_of_body(body) != digest for digest, body in found):
+            raise self._stop(_build_stop_error("read", error)) from error
+        if len(rows) != last + 1 - first or any(digest_of_body(body) != digest for digest, body in rows):
             return self.read(first, last)  # which finds out what is wrong
-        return tuple(body for _, body in found)
+        return tuple(body for _, body in rows)
 
     def find(self, digest: bytes) -> bytes | None:
-        """The record with this hash, for a peer that lost it; None if no intact record has it.
+        """Return the record with this hash, for a peer that lost it; None if no intact record has it.
 
         Damage is left for the next opening to find: a peer's request must not change this store's state.
         """
@@ -235,20 +235,20 @@ class Store:
         try:
             body = tables.body_under(self._parts.database, digest)
         except DatabaseFault as error:
-            raise self._stop(_stopped("find", error)) from error
+            raise self._stop(_build_stop_error("find", error)) from error
         return body if digest_of_body(body) == digest else None
 
-    def _note(self, faults: Sequence[Fault]) -> None:
+    def _record_faults(self, faults: Sequence[Fault]) -> None:
         self._faults |= {fault.place: fault for fault in faults}
-        self._promises = self._promises and not faults
+        self._may_promise = self._may_promise and not faults
 
     # ---- repair ----------------------------------------------------------------------------------
 
     def repair(self, place: int, body: bytes) -> bool:
-        """Put back what was written at a faulty place; False, and nothing done, unless it has the exact hash.
+        """Restore the damaged record at this position. Returns False, and does nothing, unless `body` has its hash.
 
-        The bytes come from a peer, whose mistakes are no errors here. When `missing` is empty, close and open again:
-        the whole store is then proven anew.
+        The bytes come from a peer, so wrong ones raise no error. When `missing` is empty, close and open again:
+        that verifies the whole store.
         """
         self._check_alive()
         fault = self._faults.get(place)
@@ -257,11 +257,11 @@ class Store:
         database = self._parts.database
         try:
             database.run("BEGIN IMMEDIATE")
-            one = RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain)
-            tables.replace(database, [(one, body)], self._last)
+            link = RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain)
+            tables.replace(database, [(link, body)], self._last)
             database.run("COMMIT")
         except (DatabaseFault, OSError) as error:
-            raise self._stop(_stopped("repair", error)) from error
+            raise self._stop(_build_stop_error("repair", error)) from error
         del self._faults[place]
         return True
 
@@ -271,11 +271,11 @@ class Store:
         Only for a store whose two witness slots are damaged and that has no other fault.
         """
         self._check_alive()
-        found = self._parts.found
+        diagnosis = self._parts.found
         invariant(
-            found.case is StoreState.WITNESS_DAMAGED and not self._faults,
+            diagnosis.case is StoreState.WITNESS_DAMAGED and not self._faults,
             "store.rewrites-only-a-damaged-witness",
-            found=found.case.value,
+            found=diagnosis.case.value,
             faults=len(self._faults),
         )
         try:
@@ -283,17 +283,17 @@ class Store:
             witness.rewrite(Slot(self._last, self._head))
             witness.close()
         except OSError as error:
-            raise self._stop(_stopped("witness", error)) from error
+            raise self._stop(_build_stop_error("witness", error)) from error
 
-    def mark_rolled_back(self, words: str) -> None:
+    def mark_rolled_back(self, explanation: str) -> None:
         """Mark the store as rolled back, which peers have proved. Close it; it reopens in quarantine."""
         self._check_alive()
-        self._promises = False
+        self._may_promise = False
         try:
             evidence.keep(self._parts.folder)
-            evidence.mark(self._parts.folder, evidence.SET_BACK, f"{words}\n")
+            evidence.mark(self._parts.folder, evidence.SET_BACK, f"{explanation}\n")
         except OSError as error:
-            raise self._stop(_stopped("mark", error)) from error
+            raise self._stop(_build_stop_error("mark", error)) from error
 
     # ---- copies and the end ----------------------------------------------------------------------
 
@@ -310,15 +310,15 @@ class Store:
 
         After a failure, call `os._exit` instead: before Python 3.12, closing always writes to the disk.
         """
-        if self._is_let_go:
+        if self._is_closed:
             return
-        self._is_let_go = True
+        self._is_closed = True
         try:
             if self._ended is None:
                 tables.checkpoint(self._parts.database, "TRUNCATE")
                 self._ended = StorageStopped("the store is closed")
         except (DatabaseFault, OSError) as error:
-            raise self._stop(_stopped("close", error)) from error
+            raise self._stop(_build_stop_error("close", error)) from error
         finally:
             self._parts.database.close()
             if self._parts.witness is not None:
@@ -329,14 +329,14 @@ class Store:
         if self._ended is not None:
             raise self._ended
 
-    def _stop(self, end: StorageStopped) -> StorageStopped:
+    def _stop(self, error: StorageStopped) -> StorageStopped:
         """Make every later call raise this error."""
-        self._ended = end
-        return end
+        self._ended = error
+        return error
 
 
-def _stopped(what: str, error: Exception) -> StorageStopped:
-    full = isinstance(error, DatabaseFault) and error.trouble is Trouble.FULL
-    if full or (isinstance(error, OSError) and error.errno in room.ERRNOS):
-        return StorageFull(f"{what}: {error}")
-    return StorageStopped(f"{what}: {error}")
+def _build_stop_error(operation: str, error: Exception) -> StorageStopped:
+    is_full = isinstance(error, DatabaseFault) and error.trouble is Trouble.FULL
+    if is_full or (isinstance(error, OSError) and error.errno in room.ERRNOS):
+        return StorageFull(f"{operation}: {error}")
+    return StorageStopped(f"{operation}: {error}")

@@ -3,6 +3,8 @@
 `records` has a record's bytes, digest and preceding chain value. `seals`, in other pages, has its kind, digest and
 following chain value. If a page of one is damaged, the other can verify a peer's copy.
 
+A record's position, counted from 1, is the column `place`.
+
 Not here: the chain itself (`recovery.record_chain`).
 """
 
@@ -57,7 +59,7 @@ ROWS_AT_ONCE: Final = 64
 
 
 class Extent(NamedTuple):
-    """How many places there are, and whether one of the tables has rows where none belong."""
+    """The last position, and whether one of the tables has rows outside the valid positions."""
 
     last: int
     has_strays: bool
@@ -79,7 +81,7 @@ def lay_out(database: Database, genesis: bytes) -> None:
 
 
 def mark_as_copy(database: Database) -> None:
-    """Say in the file itself that it is a backup."""
+    """Flag the database as a backup, inside the file itself."""
     database.run(_PUT_FACT, (_COPY, b"\1"))
 
 
@@ -92,32 +94,32 @@ def put_facts(database: Database, facts: Iterable[tuple[str, bytes]]) -> None:
 
 
 def count_facts(database: Database, prefix: str) -> int:
-    """How many names begin like this."""
+    """Count the facts whose names begin with this prefix."""
     ((count,),) = database.run("SELECT count(*) FROM facts WHERE name GLOB ?", (f"{prefix}*",))
-    return _number(count)
+    return _coerce_int(count)
 
 
 def facts_under(database: Database, prefix: str) -> Iterator[bytes]:
-    """The values whose names continue this prefix. A few are in memory at a time."""
+    """Yield the values whose names extend this prefix. Only a few are in memory at a time."""
     last: SqlValue = prefix
     while rows := database.run(_SELECT_FACTS, (last, f"{prefix}*", ROWS_AT_ONCE)):
-        yield from (_bytes(value) for _, value in rows)
+        yield from (_coerce_bytes(value) for _, value in rows)
         last = rows[-1][0]
 
 
 def purge_facts(database: Database, prefix: str) -> None:
-    """Delete those values, also from unused space and from the log. An empty one stays until that is done.
+    """Delete the facts with this prefix, also from unused space and the log. An empty marker stays until that is done.
 
     VACUUM would need the size of the whole ledger again. Stale copies can lie only in free pages and in the pages of
     this table, so the free pages are taken into the table, and then all its pages are freed, which zeroes them.
     """
-    kept = database.run("SELECT name, value FROM facts WHERE name NOT GLOB ?", (f"{prefix}*",))
+    other_facts = database.run("SELECT name, value FROM facts WHERE name NOT GLOB ?", (f"{prefix}*",))
     database.run("PRAGMA secure_delete=ON")
     database.run("BEGIN IMMEDIATE")
-    while free := _number(database.run("PRAGMA freelist_count")[0][0]):
-        database.run(_PUT_FACT, (f"{prefix}free-{free}", bytes(min(free, ROWS_AT_ONCE) * PAGE_BYTES)))
+    while free_pages := _coerce_int(database.run("PRAGMA freelist_count")[0][0]):
+        database.run(_PUT_FACT, (f"{prefix}free-{free_pages}", bytes(min(free_pages, ROWS_AT_ONCE) * PAGE_BYTES)))
     database.run("DELETE FROM facts")
-    for fact in (*kept, (prefix, b"")):
+    for fact in (*other_facts, (prefix, b"")):
         database.run(_PUT_FACT, fact)
     database.run("COMMIT")
     checkpoint(database, "TRUNCATE")
@@ -136,9 +138,9 @@ def leave_log(database: Database) -> None:
     database.run("PRAGMA journal_mode=DELETE")
 
 
-def checkpoint(database: Database, how: str) -> int:
-    """Move the write-ahead log into the database; how many pages it had. Raises DatabaseFault when not all moved."""
-    rows = database.run(f"PRAGMA wal_checkpoint({how})")
+def checkpoint(database: Database, mode: str) -> int:
+    """Move the write-ahead log into the database and return its page count. Raises DatabaseFault unless all moved."""
+    rows = database.run(f"PRAGMA wal_checkpoint({mode})")
     busy, pages, moved = rows[0] if rows else (1, -1, -1)
     if busy != 0 or pages != moved or not isinstance(pages, int):
         raise DatabaseFault(Trouble.FAILED, f"checkpoint moved {moved!r} of {pages!r} pages, busy {busy!r}")
@@ -146,7 +148,7 @@ def checkpoint(database: Database, how: str) -> int:
 
 
 def application(database: Database) -> tuple[SqlValue, SqlValue]:
-    """Whose kind of file it is, and the version of its tables."""
+    """Return the file's application id and the version of its tables."""
     (identity,), (version,) = *database.run("PRAGMA application_id"), *database.run("PRAGMA user_version")
     return identity, version
 
@@ -158,110 +160,116 @@ def has_these_tables(database: Database) -> bool:
 
 
 def genesis_of(database: Database) -> SqlValue:
-    """The chain value before the first record, which stands for the owner."""
-    return _fact(database, _GENESIS)
+    """Return the chain value before the first record, which identifies the owner."""
+    return _read_fact(database, _GENESIS)
 
 
 def is_copy(database: Database) -> bool:
     """True when the file was once a backup."""
-    return _fact(database, _COPY) is not None
+    return _read_fact(database, _COPY) is not None
 
 
 def structure(database: Database) -> str:
-    """'ok', or the first thing that SQLite finds wrong with the pages."""
+    """Return 'ok', or the first problem that SQLite finds with the pages."""
     rows = database.run("PRAGMA quick_check(1)")
     return str(rows[0][0]) if rows else "no answer"
 
 
 def extent(database: Database) -> Extent:
-    """How many places there are. Raises DatabaseFault when neither table can say.
+    """Find the last position. Raises DatabaseFault if both tables are damaged.
 
-    A table is believed when its places are 1 to n without a gap. A damaged row number breaks that in one of them.
+    A table is trusted if its positions are 1 to n without a gap. A damaged row number breaks that in one of them.
     """
-    sizes = [_size(database, table) for table in ("records", "seals")]
-    believed = [count for count, dense in sizes if dense]
-    if not believed:
+    sizes = [_count_rows(database, table) for table in ("records", "seals")]
+    trusted_counts = [count for count, is_gapless in sizes if is_gapless]
+    if not trusted_counts:
         raise DatabaseFault(Trouble.MALFORMED, "both tables have gaps in their places")
-    return Extent(max(believed), has_strays=len(believed) < len(sizes))
+    return Extent(max(trusted_counts), has_strays=len(trusted_counts) < len(sizes))
 
 
 def entries(database: Database, first: int, last: int) -> Iterator[Entry]:
-    """What both tables have, place by place; both ends included.
+    """Yield the rows of both tables for each position from `first` to `last`, inclusive.
 
     Everything is read as bytes, so that a damaged type cannot raise an error where text is decoded.
     """
     for start in range(first, last + 1, _CHUNK):
         span = (start, min(start + _CHUNK - 1, last))
-        written = {row.place: row for row in map(_written, database.run(_SELECT_RECORDS, span))}
-        kept = {row.place: row for row in map(_kept, database.run(_SELECT_SEALS, span))}
-        for place in range(span[0], span[1] + 1):
-            yield Entry(place, written.get(place), kept.get(place))
+        records = {row.place: row for row in map(_parse_record_row, database.run(_SELECT_RECORDS, span))}
+        seals = {row.place: row for row in map(_parse_seal_row, database.run(_SELECT_SEALS, span))}
+        for position in range(span[0], span[1] + 1):
+            yield Entry(position, records.get(position), seals.get(position))
 
 
 def bodies(database: Database, first: int, last: int) -> list[tuple[bytes, bytes]]:
-    """The digest and the bytes of each record that is there, in order; both ends included."""
-    return [(row.digest, row.body) for row in map(_written, database.run(_SELECT_RECORDS + _IN_ORDER, (first, last)))]
+    """Return the digest and the bytes of each existing record from `first` to `last`, inclusive and in order."""
+    return [
+        (row.digest, row.body)
+        for row in map(_parse_record_row, database.run(_SELECT_RECORDS + _IN_ORDER, (first, last)))
+    ]
 
 
 def body_under(database: Database, digest: bytes) -> bytes:
-    """What lies at the first place that is said to have this hash; nothing when there is none."""
+    """Return the bytes of the first record whose seal has this digest, unverified; empty if there is none."""
     rows = database.run(
         "SELECT CAST(body AS BLOB) FROM records WHERE place = (SELECT min(place) FROM seals WHERE digest = ?)",
         (digest,),
     )
-    return _bytes(rows[0][0]) if rows else b""
+    return _coerce_bytes(rows[0][0]) if rows else b""
 
 
 def insert(database: Database, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
     """Add rows at the end."""
     for start in range(0, len(sealed), ROWS_AT_ONCE):
-        some = sealed[start : start + ROWS_AT_ONCE]
-        records = [value for one, body in some for value in (one.place, one.kind, one.digest, one.before, body)]
-        seals = [value for one, _ in some for value in (one.place, one.kind, one.digest, one.chain)]
-        database.run(_INSERT_RECORDS + ", (?, ?, ?, ?, ?)" * (len(some) - 1), records)
-        database.run(_INSERT_SEALS + ", (?, ?, ?, ?)" * (len(some) - 1), seals)
+        chunk = sealed[start : start + ROWS_AT_ONCE]
+        records = [value for link, body in chunk for value in (link.place, link.kind, link.digest, link.before, body)]
+        seals = [value for link, _ in chunk for value in (link.place, link.kind, link.digest, link.chain)]
+        database.run(_INSERT_RECORDS + ", (?, ?, ?, ?, ?)" * (len(chunk) - 1), records)
+        database.run(_INSERT_SEALS + ", (?, ?, ?, ?)" * (len(chunk) - 1), seals)
 
 
 def replace(database: Database, sealed: Sequence[tuple[RecordLink, bytes]], last: int) -> None:
-    """Put proven rows where damaged ones are, or none; rows outside of 1 to `last` go."""
+    """Replace damaged or missing rows with verified ones, and delete the rows outside 1 to `last`."""
     for table in ("records", "seals"):
         database.run(f"DELETE FROM {table} WHERE place < 1 OR place > ?", (last,))  # noqa: S608 - a literal above
-    for one, _ in sealed:
-        database.run("DELETE FROM records WHERE place = ?", (one.place,))
-        database.run("DELETE FROM seals WHERE place = ?", (one.place,))
+    for link, _ in sealed:
+        database.run("DELETE FROM records WHERE place = ?", (link.place,))
+        database.run("DELETE FROM seals WHERE place = ?", (link.place,))
     insert(database, sealed)
 
 
 def cut(database: Database, first: int) -> None:
-    """Take away this place and all after it."""
+    """Delete the record at this position and all later ones."""
     database.run("DELETE FROM records WHERE place >= ?", (first,))
     database.run("DELETE FROM seals WHERE place >= ?", (first,))
 
 
-def _fact(database: Database, name: str) -> SqlValue:
+def _read_fact(database: Database, name: str) -> SqlValue:
     rows = database.run("SELECT CAST(value AS BLOB) FROM facts WHERE name = ?", (name,))
     return rows[0][0] if rows else None
 
 
-def _size(database: Database, table: str) -> tuple[int, bool]:
+def _count_rows(database: Database, table: str) -> tuple[int, bool]:
+    """Return the number of rows, and whether their positions are 1 to n without a gap."""
     ((count, first, last),) = database.run(f"SELECT count(*), min(place), max(place) FROM {table}")  # noqa: S608
     assert isinstance(count, int)
     return count, count == 0 or (first == 1 and last == count)
 
 
-def _written(row: tuple[SqlValue, ...]) -> Written:
-    place, kind, digest, before, body = row
-    return Written(_number(place), _number(kind), _bytes(body), _bytes(digest), _bytes(before))
+def _parse_record_row(row: tuple[SqlValue, ...]) -> Written:
+    position, kind, digest, before, body = row
+    return Written(
+        _coerce_int(position), _coerce_int(kind), _coerce_bytes(body), _coerce_bytes(digest), _coerce_bytes(before)
+    )
 
 
-def _kept(row: tuple[SqlValue, ...]) -> SecondCopy:
-    place, kind, digest, chain = row
-    return SecondCopy(_number(place), _number(kind), _bytes(digest), _bytes(chain))
+def _parse_seal_row(row: tuple[SqlValue, ...]) -> SecondCopy:
+    position, kind, digest, chain = row
+    return SecondCopy(_coerce_int(position), _coerce_int(kind), _coerce_bytes(digest), _coerce_bytes(chain))
 
 
-def _number(value: SqlValue) -> int:
+def _coerce_int(value: SqlValue) -> int:
     return value if isinstance(value, int) else -1
 
 
-def _bytes(value: SqlValue) -> bytes:
+def _coerce_bytes(value: SqlValue) -> bytes:
     return value if isinstance(value, bytes) else b""

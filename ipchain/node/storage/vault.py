@@ -19,7 +19,7 @@ from ipchain.node.storage.database import Database
 from ipchain.node.storage.folder import NodeFolder
 
 PREFIX: Final = "contents."
-_MAKING: Final = f"{PREFIX}making"
+_TEMPORARY_NAME: Final = f"{PREFIX}making"
 _CHECKSUM: Final = "checksum."
 
 UNPACKING_BYTES: Final = 4 * tables.PAGE_BYTES
@@ -32,27 +32,27 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
     def __init__(self, folder: NodeFolder) -> None:
         self._folder = folder
         self._names = {name for name in folder.names() if name.startswith(PREFIX)}
-        if _MAKING in self._names:
-            self._shred(_MAKING)
+        if _TEMPORARY_NAME in self._names:
+            self._shred(_TEMPORARY_NAME)
 
     def __contains__(self, key: object) -> bool:
         return _name_of(key) in self._names
 
     def __getitem__(self, key: DepositKey) -> DepositContents:
-        found = _read(self._folder, _name_of(key))
-        if found is None:
+        deposit = _read(self._folder, _name_of(key))
+        if deposit is None:
             raise KeyError(key)
-        return found[1]
+        return deposit[1]
 
-    def __setitem__(self, key: DepositKey, held: DepositContents) -> None:
+    def __setitem__(self, key: DepositKey, contents: DepositContents) -> None:
         try:
-            self._folder.create(_MAKING, encode((key, held)))
+            self._folder.create(_TEMPORARY_NAME, encode((key, contents)))
             with suppress(OSError):  # a file that cannot be read is replaced all the same
                 self._shred(_name_of(key))
-            self._folder.rename(_MAKING, _name_of(key))
+            self._folder.rename(_TEMPORARY_NAME, _name_of(key))
         except OSError:
             with suppress(OSError):
-                self._shred(_MAKING)
+                self._shred(_TEMPORARY_NAME)
             raise
         self._names.add(_name_of(key))
         self._folder.sync()
@@ -63,14 +63,15 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
         self._shred(_name_of(key))
 
     def __iter__(self) -> Iterator[DepositKey]:
-        return iter([found[0] for name in sorted(self._names) if (found := _read(self._folder, name))])
+        return iter([deposit[0] for name in sorted(self._names) if (deposit := _read(self._folder, name))])
 
     def __len__(self) -> int:
         return len(self._names)
 
     def _shred(self, name: str) -> None:
         with suppress(FileNotFoundError):
-            zeros, file = bytes(len(self._folder.read(name))), self._folder.open(name)
+            zeros = bytes(len(self._folder.read(name)))
+            file = self._folder.open(name)
             try:
                 file.write_at(0, zeros)
                 file.sync()
@@ -82,17 +83,20 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
 
 
 class GuardedVault(FolderVault):
-    """Notes what it has stored in the name of an empty file, `checksum.NAME.DIGEST`. A lost file stays `in` it."""
+    """A vault that detects damage: it keeps each checksum in the name of an empty file, `checksum.NAME.DIGEST`.
+
+    A deposit whose file is lost still counts as `in` the vault.
+    """
 
     def __init__(self, folder: NodeFolder) -> None:
-        self._checksums = _checksums_in(folder)
+        self._checksums = _read_checksums(folder)
         super().__init__(folder)
         self._names.update(self._checksums)
 
-    def __setitem__(self, key: DepositKey, held: DepositContents) -> None:
-        super().__setitem__(key, held)
+    def __setitem__(self, key: DepositKey, contents: DepositContents) -> None:
+        super().__setitem__(key, contents)
         self._forget(_name_of(key))
-        self.is_unchanged(key, held)
+        self.is_unchanged(key, contents)
 
     def __delitem__(self, key: DepositKey) -> None:
         self._forget(_name_of(key))
@@ -106,9 +110,9 @@ class GuardedVault(FolderVault):
             return not isinstance(error, FileNotFoundError)
         return True
 
-    def is_unchanged(self, key: DepositKey, held: DepositContents) -> bool:
-        """True if these contents have the checksum. Those without one, from a backup or moved here, get it now."""
-        name, checksum = _name_of(key), _checksum_of((key, held))
+    def is_unchanged(self, key: DepositKey, contents: DepositContents) -> bool:
+        """True if the contents match their checksum. Those without one, from a backup or moved here, get it now."""
+        name, checksum = _name_of(key), _compute_checksum((key, contents))
         if name not in self._checksums:
             self._names.add(name)
             self._checksums[name] = checksum
@@ -123,28 +127,30 @@ class GuardedVault(FolderVault):
 
 
 def count_changed(folder: NodeFolder) -> int:
-    """How many deposits of a stopped office are missing, or do not have their checksum."""
-    return sum(_checksum_of(_read(folder, name)) != checksum for name, checksum in _checksums_in(folder).items())
+    """Count the deposits of a stopped office that are missing or do not match their checksum."""
+    return sum(_compute_checksum(_read(folder, name)) != checksum for name, checksum in _read_checksums(folder).items())
 
 
 def pack(folder: NodeFolder, backup: Database) -> None:
     """Add the contents in this folder to a backup. Those that are erased meanwhile are left out.
 
-    Contents without their checksum lose their access code, since the ledger cannot show a restored code to be damaged.
+    Contents that fail their checksum lose their access code: the ledger cannot show a restored code to be damaged.
     """
-    checksums = _checksums_in(folder)
+    checksums = _read_checksums(folder)
 
-    def packed(name: str, key: DepositKey, held: DepositContents) -> bytes:
-        is_changed = name in checksums and checksums[name] != _checksum_of((key, held))
-        return encode((key, DepositContents(held.opening) if is_changed else held))
+    def encode_deposit(name: str, key: DepositKey, contents: DepositContents) -> bytes:
+        is_changed = name in checksums and checksums[name] != _compute_checksum((key, contents))
+        return encode((key, DepositContents(contents.opening) if is_changed else contents))
 
-    names = [name for name in folder.names() if name.startswith(PREFIX) and name != _MAKING]
+    names = [name for name in folder.names() if name.startswith(PREFIX) and name != _TEMPORARY_NAME]
     if names:
-        tables.put_facts(backup, ((name, packed(name, *found)) for name in names if (found := _read(folder, name))))
+        tables.put_facts(
+            backup, ((name, encode_deposit(name, *deposit)) for name in names if (deposit := _read(folder, name)))
+        )
 
 
 def packed_in(backup: Database) -> Iterator[tuple[DepositKey, DepositContents]]:
-    """The readable contents that a backup carries."""
+    """Yield the readable contents that a backup carries."""
     for raw in tables.facts_under(backup, PREFIX):
         with suppress(EncodingError, MemoryError):
             yield decode(raw, tuple[DepositKey, DepositContents])
@@ -158,27 +164,27 @@ def unpack(database: Database, folder: NodeFolder) -> None:
     if folder.free_bytes() < count * UNPACKING_BYTES:
         raise OSError(errno.ENOSPC, f"the deposits of the backup need {count * UNPACKING_BYTES >> 10:,} KiB of disk")
     vault = FolderVault(folder)
-    for key, held in packed_in(database):
-        vault.setdefault(key, held)
+    for key, contents in packed_in(database):
+        vault.setdefault(key, contents)
     tables.purge_facts(database, PREFIX)
 
 
-def _checksums_in(folder: NodeFolder) -> dict[str, str]:
-    noted = (name.removeprefix(_CHECKSUM).rpartition(".") for name in folder.names() if name.startswith(_CHECKSUM))
-    return {name: checksum for name, _, checksum in noted if name.startswith(PREFIX)}
+def _read_checksums(folder: NodeFolder) -> dict[str, str]:
+    name_parts = (name.removeprefix(_CHECKSUM).rpartition(".") for name in folder.names() if name.startswith(_CHECKSUM))
+    return {name: checksum for name, _, checksum in name_parts if name.startswith(PREFIX)}
 
 
-def _checksum_of(contents: object) -> str:
+def _compute_checksum(contents: object) -> str:
     return digest(encode(contents)).hex()
 
 
 def _name_of(key: object) -> str:
-    return PREFIX + _checksum_of(key)
+    return PREFIX + _compute_checksum(key)
 
 
 def _read(folder: NodeFolder, name: str) -> tuple[DepositKey, DepositContents] | None:
     try:
-        found = decode(folder.read(name), tuple[DepositKey, DepositContents])
+        deposit = decode(folder.read(name), tuple[DepositKey, DepositContents])
     except (OSError, EncodingError, MemoryError):  # a damaged array may claim any length
         return None
-    return found if _name_of(found[0]) == name else None
+    return deposit if _name_of(deposit[0]) == name else None

@@ -34,21 +34,21 @@ class Slot(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Statement:
-    """What the file says: its newest valid slot, None when both are invalid, and where the next one goes."""
+    """The file's newest valid slot (None if both are invalid), and the index of the slot to write next."""
 
     newest: Slot | None
     next_slot: int
 
 
 def encode_slot(genesis: bytes, slot: Slot) -> bytes:
-    """4 KiB: fields, zeros, and BLAKE2b-256 of all before it."""
+    """Encode a slot as 4 KiB: its fields, zero padding, and the BLAKE2b-256 checksum of both."""
     fields = _MAGIC + genesis + slot.place.to_bytes(8, "big") + slot.chain
     front = fields.ljust(SLOT_BYTES - _CHECKSUM_BYTES, b"\0")
     return front + blake2b(front, digest_size=_CHECKSUM_BYTES).digest()
 
 
 def decode_slot(genesis: bytes, raw: bytes) -> Slot | None:
-    """The slot in these bytes; None when torn, damaged, or of another store."""
+    """Decode a slot; None if it is torn, damaged, or of another store."""
     front, checksum = raw[:-_CHECKSUM_BYTES], raw[-_CHECKSUM_BYTES:]
     if len(raw) != SLOT_BYTES or blake2b(front, digest_size=_CHECKSUM_BYTES).digest() != checksum:
         return None
@@ -61,16 +61,16 @@ def decode_slot(genesis: bytes, raw: bytes) -> Slot | None:
 def statement(genesis: bytes, raw: bytes) -> Statement:
     """Read both slots. The one to write next is never the newest valid one."""
     newest: Slot | None = None
-    at = SLOTS - 1
+    newest_index = SLOTS - 1
     for index in range(SLOTS):
         slot = decode_slot(genesis, raw[index * SLOT_BYTES : (index + 1) * SLOT_BYTES])
         if slot is not None and (newest is None or slot.place > newest.place):
-            newest, at = slot, index
-    return Statement(newest, (at + 1) % SLOTS)
+            newest, newest_index = slot, index
+    return Statement(newest, (newest_index + 1) % SLOTS)
 
 
 def fresh(genesis: bytes, slot: Slot) -> bytes:
-    """The whole file with both slots alike."""
+    """Encode a whole witness file, with this value in both slots."""
     return encode_slot(genesis, slot) * SLOTS
 
 
@@ -91,7 +91,7 @@ class Witness:
         self._next = (self._next + 1) % SLOTS
 
     def rewrite(self, slot: Slot) -> None:
-        """Both slots anew, one after the other."""
+        """Write this value into both slots, one after the other."""
         for _ in range(SLOTS):
             self.write(slot)
 

@@ -69,7 +69,7 @@ class SignatureFailures:
         return self.muted_until is not None
 
     def bad_signature(self, now_us: Micros) -> None:
-        """Count one. The last of BAD_SIGNATURES within BAD_SIGNATURES_WITHIN_US mutes the peer."""
+        """Count an invalid signature. BAD_SIGNATURES of them within BAD_SIGNATURES_WITHIN_US mute the peer."""
         self._bad_at.append(now_us)
         if len(self._bad_at) == BAD_SIGNATURES and now_us - self._bad_at[0] < BAD_SIGNATURES_WITHIN_US:
             self.muted_until = now_us + MUTE_US
@@ -144,7 +144,7 @@ class Incoming:
         self.message: Message
 
 
-# ---- before anything is believed ----------------------------------------------------------------
+# ---- until the signature is verified ------------------------------------------------------------
 
 
 def length(_: Receiver, frame: Incoming) -> Reason | None:
@@ -194,7 +194,7 @@ def sender_known(receiver: Receiver, frame: Incoming) -> Reason | None:
 
 
 def topic_matches_sender(receiver: Receiver, frame: Incoming) -> Reason | None:
-    """Under the topic of the office it names, and for this office or for everyone."""
+    """The frame came under its sender's topic, and is addressed to this office or to everyone."""
     if frame.topic != frame.sender:
         return Reason.TOPIC
     recipient = frame.header.recipient
@@ -211,7 +211,7 @@ def budget(_: Receiver, frame: Incoming) -> Reason | None:
 
 
 def duplicate_cache(_: Receiver, frame: Incoming) -> Reason | None:
-    """Not seen before."""
+    """The frame was not seen before."""
     return frame.peer.repeats.seen(frame.header, frame.data, is_will=frame.kind.message is Gone)
 
 
@@ -219,8 +219,8 @@ def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
     """The sender signed exactly these bytes."""
     data = frame.data
     frame.payload = data[HEADER_BYTES:-SIGNATURE_BYTES]
-    said = statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
-    if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, said, data[-SIGNATURE_BYTES:]):
+    signed_bytes = statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
+    if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, signed_bytes, data[-SIGNATURE_BYTES:]):
         frame.peer.failures.bad_signature(frame.now_us)
         return Reason.SIGNATURE
     if frame.header.epoch != receiver.consortium.epoch:
@@ -228,10 +228,10 @@ def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
     frame.peer.keep(frame.header, data)
     # Only after the signature check: otherwise forgeries could use up the numbers of honest frames.
     frame.peer.repeats.use_up(frame.header, is_will=frame.kind.message is Gone)
-    return _of_another(receiver, frame)
+    return _reject_own_frame(receiver, frame)
 
 
-def _of_another(receiver: Receiver, frame: Incoming) -> Reason | None:
+def _reject_own_frame(receiver: Receiver, frame: Incoming) -> Reason | None:
     """Reject frames signed by this office, with a reason that depends on their instance number."""
     if frame.sender != receiver.me:
         return None
@@ -241,7 +241,7 @@ def _of_another(receiver: Receiver, frame: Incoming) -> Reason | None:
     return Reason.OWN_FRAME if frame.header.instance == receiver.instance else Reason.OLD_SESSION
 
 
-# ---- the sender is known, what it says is not ---------------------------------------------------
+# ---- the sender is authentic, the payload is not yet checked ------------------------------------
 
 
 def scan(_: Receiver, frame: Incoming) -> Reason | None:
@@ -255,10 +255,10 @@ def scan(_: Receiver, frame: Incoming) -> Reason | None:
 
 
 def decode(receiver: Receiver, frame: Incoming) -> Reason | None:
-    """A message of the kind the header names, with the types of its fields."""
+    """The payload decodes to the kind that the header names, with the right field types."""
     try:
         frame.message = receiver.decoders[frame.kind.message].decode(frame.payload)
-    except Exception:  # noqa: BLE001 - a decoder of another's making, fed by a peer: whatever it raises is the peer's doing
+    except Exception:  # noqa: BLE001 - a third-party decoder reads a peer's bytes, so any error is the peer's
         return Reason.SHAPE
     return None
 

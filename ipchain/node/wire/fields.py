@@ -38,7 +38,7 @@ from ipchain.office.messages import Relay
 
 @dataclass(frozen=True, slots=True)
 class Number:
-    """A whole number within both ends, included; True and False are none."""
+    """An integer from `least` to `most`, inclusive. Booleans do not count."""
 
     least: int
     most: int
@@ -59,7 +59,7 @@ class Flag:
 
 @dataclass(frozen=True, slots=True)
 class Code:
-    """An office's code of two capital letters (WIPO ST.3). Whether it sits in the consortium is asked elsewhere."""
+    """An office's code of two capital letters (WIPO ST.3). Membership is checked elsewhere."""
 
     def admits(self, value: object) -> bool:
         """True for such a code."""
@@ -68,7 +68,7 @@ class Code:
 
 @dataclass(frozen=True, slots=True)
 class Octets:
-    """A binary of a length within both ends, included."""
+    """Bytes with a length from `least` to `most`, inclusive."""
 
     least: int
     most: int
@@ -80,7 +80,7 @@ class Octets:
 
 @dataclass(frozen=True, slots=True)
 class Many:
-    """An array of a length within both ends, included. `rising`: each element above the one before, so each once."""
+    """An array of `least` to `most` elements, each in the range `each`. With `rising`, they strictly increase."""
 
     each: "Range"
     least: int
@@ -122,7 +122,7 @@ class Fields:
         for name, allowed in self.ranges.items():
             if not allowed.admits(getattr(value, name)):
                 return False
-        return not self.paired or _as_many_signatures_as_signers(value)
+        return not self.paired or _has_one_signature_per_signer(value)
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,12 +136,12 @@ class Either:
         return any(fields.admits(value) for fields in self.among)
 
 
-def _as_many_signatures_as_signers(certificate: object) -> bool:
+def _has_one_signature_per_signer(certificate: object) -> bool:
     return len(getattr(certificate, "signers", ())) == len(getattr(certificate, "signatures", ()))
 
 
 Range = Number | Flag | Code | Octets | Many | Fields | Either
-"""Everything a field may be asked to be."""
+"""Any constraint on a field."""
 
 
 def _fields(kind: type[Struct], **ranges: Range) -> Fields:
@@ -379,7 +379,7 @@ _MESSAGES: Final = (
 )
 
 FIELDS: Final[Mapping[type[Struct], Fields]] = {fields.kind: fields for fields in _MESSAGES}
-"""The ranges of every kind of message; those of inner structs hang below."""
+"""The ranges of every kind of message; those of inner structs are nested in them."""
 
 
 def is_in_range(message: Struct) -> bool:

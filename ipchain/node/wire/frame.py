@@ -59,22 +59,22 @@ FIELD_BYTES: Final = (4, 1, 1, 1, 8, 4, 2, 2, 8, 8, 8, 4)
 
 
 def pack(header: Header) -> bytes:
-    """The bytes of a header. Raises struct.error for a number that does not fit its field."""
+    """Encode a header. Raises struct.error for a number that does not fit its field."""
     return FRAME_HEADER.pack(*header)
 
 
 def unpack(data: bytes) -> Header:
-    """The header at the front of at least HEADER_BYTES bytes. Any such bytes are some header."""
+    """Decode the header at the front of at least HEADER_BYTES bytes. It never fails, and validates nothing."""
     return Header._make(FRAME_HEADER.unpack_from(data))
 
 
 def network_tag(network: str) -> bytes:
-    """8 bytes that tell networks apart cheaply; what binds a frame to its network is the signature's domain."""
+    """Return 8 bytes that tell networks apart cheaply. Only the signature's domain binds a frame to its network."""
     return digest_of(("ipchain", "network tag", network))[:8]
 
 
 def statement(protocol: str, header: Header, packed: bytes, payload: bytes) -> bytes:
-    """What the sender signs for `PURPOSE`; the signer puts product, purpose and network in front.
+    """Build the bytes that the sender signs for `PURPOSE`; the signer puts product, purpose and network in front.
 
     `packed` are the header's own bytes. Epoch and kind stand in them already; they are named again so that the
     domain reads the same for every signature, whatever a later header looks like.
@@ -83,7 +83,7 @@ def statement(protocol: str, header: Header, packed: bytes, payload: bytes) -> b
 
 
 def statement_over(protocol: str, header: Header, packed: bytes, payload_digest: bytes) -> bytes:
-    """`statement`, from the digest of the payload."""
+    """Build the signed bytes from the payload's digest, where the payload itself is not available."""
     return encode((protocol, header.epoch, header.kind, packed, payload_digest))
 
 
@@ -99,10 +99,10 @@ def frames_of(publish: bytes) -> Iterator[bytes]:
         return
     while end - start >= LEAST_FRAME_BYTES and publish.startswith(MAGIC, start):
         (payload_bytes,) = _PAYLOAD_BYTES.unpack_from(publish, start + HEADER_BYTES - _PAYLOAD_BYTES.size)
-        behind = start + HEADER_BYTES + payload_bytes + SIGNATURE_BYTES
-        if payload_bytes == 0 or behind > end:
+        frame_end = start + HEADER_BYTES + payload_bytes + SIGNATURE_BYTES
+        if payload_bytes == 0 or frame_end > end:
             break
-        yield publish[start:behind]
-        start = behind
+        yield publish[start:frame_end]
+        start = frame_end
     if start < end or end == 0:
         yield publish[start:]

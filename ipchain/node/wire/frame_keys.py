@@ -38,10 +38,10 @@ class FrameSigner:
         self._entered = entered
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """The office's signature under a frame."""
-        awaited = self._ring.signer_for(self._entered)
-        if awaited is not None:
-            signature = awaited.sign(purpose, statement)
+        """Sign a frame with the first key that is not distrusted; `UNSIGNED` if the office has none."""
+        entered_signer = self._ring.signer_for(self._entered)
+        if entered_signer is not None:
+            signature = entered_signer.sign(purpose, statement)
             if not _is_distrusted(self._keys, self.office, purpose, statement, signature):
                 return signature
         signature = self._first.sign(purpose, statement)
@@ -51,7 +51,7 @@ class FrameSigner:
         return UNSIGNED if newest is None else newest.sign(purpose, statement)
 
     def about(self, height: Height) -> "FrameSigner":
-        """Itself: frames are about no block."""
+        """Return this signer: frames do not depend on a block's height."""
         return self
 
 
@@ -73,37 +73,40 @@ class FrameVerifier:
         if _is_distrusted(keys, office, purpose, statement, signature):
             return False
         return self._first.verify(office, purpose, statement, signature) or any(
-            one.from_height >= since
-            and signed_with(one.key, keys.history.network, office, purpose, statement, signature)
-            for one in keys.history.tenures[office, KeyRole.CONSENSUS]
+            tenure.from_height >= since
+            and signed_with(tenure.key, keys.history.network, office, purpose, statement, signature)
+            for tenure in keys.history.tenures[office, KeyRole.CONSENSUS]
         )
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """One by one: every frame has one signature."""
+        """Return the indices of invalid signatures, checked one by one: every frame has one signature."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "FrameVerifier":
-        """Itself: frames are about no block."""
+        """Return this verifier: frames do not depend on a block's height."""
         return self
 
 
 def with_current_keys(consortium: Consortium, keys: KeyRegistry) -> Consortium:
-    """The consortium, with frames verified by the current keys of this ledger."""
-    return _seen_by(consortium, lambda first: FrameVerifier(first, keys))
+    """Return the consortium with frames verified by the current keys of this ledger."""
+    return _wrap_verifiers(consortium, lambda first: FrameVerifier(first, keys))
 
 
 def with_past_keys(consortium: Consortium, keys: KeyRegistry, entered: bytes = b"") -> Consortium:
-    """The consortium, with frames verified by any key that the office ever had.
+    """Return the consortium with frames verified by any key that the office ever had.
 
     `entered` is a key that the office uses before its own ledger contains it.
     """
-    return _seen_by(consortium, lambda first: KeysUsed(first, keys, entered))
+    return _wrap_verifiers(consortium, lambda first: KeysUsed(first, keys, entered))
 
 
-def _seen_by(consortium: Consortium, verifier: Callable[[Verifier], Verifier]) -> Consortium:
-    epochs = {number: EpochMembers(one.membership, verifier(one.verifier)) for number, one in consortium.epochs.items()}
+def _wrap_verifiers(consortium: Consortium, wrap: Callable[[Verifier], Verifier]) -> Consortium:
+    epochs = {
+        number: EpochMembers(members.membership, wrap(members.verifier))
+        for number, members in consortium.epochs.items()
+    }
     return replace(consortium, epochs=epochs)
 
 
@@ -112,10 +115,10 @@ def _is_distrusted(keys: KeyRegistry, office: OfficeId, purpose: str, statement:
     if office not in keys.consensus_key_changed_at:
         return False
     tenures = keys.history.tenures[office, KeyRole.CONSENSUS]
-    broke = max((index for index, one in enumerate(tenures) if index and not one.succeeds), default=0)
+    last_break = max((index for index, tenure in enumerate(tenures) if index and not tenure.succeeds), default=0)
     return any(
-        (one.revoked or index < broke)
-        and not one.holds_at(keys.height + 1)
-        and signed_with(one.key, keys.history.network, office, purpose, statement, signature)
-        for index, one in enumerate(tenures)
+        (tenure.revoked or index < last_break)
+        and not tenure.holds_at(keys.height + 1)
+        and signed_with(tenure.key, keys.history.network, office, purpose, statement, signature)
+        for index, tenure in enumerate(tenures)
     )

@@ -1,7 +1,7 @@
 """Bit errors in simulations, judged by the real frame checks.
 
 A simulated message has no bytes. When a fault garbles one, it is sealed into a real frame, one to eight bits are
-flipped, and a real opener must reject it. It is sealed without checks, because it may come from a dishonest office.
+flipped, and a real opener must reject it. It is sealed without checks, because it may come from a Byzantine office.
 
 Not here: which messages are garbled (`scenario_driver`); live runs, whose relays change the bytes themselves.
 """
@@ -32,25 +32,25 @@ from ipchain.scenario_driver.office_setup import signers_and_verifier
 CARRIED_LIKE: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
     {Notes: Relay, Evidence: Relay, Aside: Relay}
 )
-"""Messages that exist only in simulations with dishonest offices, and the kind whose number they borrow."""
+"""Messages that exist only in simulations with Byzantine offices, and the kind whose number they borrow."""
 
 
 class Garbling:
-    """The wire of one simulated run, as far as it is needed."""
+    """Corrupts messages in one simulated run, with a sealer and an opener for each office."""
 
     def __init__(self, scenario: Scenario) -> None:
         signers, verifier = signers_and_verifier(replace(scenario, signature_sizes=None), "ideal")
         members = Membership(tuple(Member(office) for office in signers))
         consortium = Consortium(scenario.name, scenario.consensus.name, 0, {0: EpochMembers(members, verifier)})
-        self._chance = RandomStream(scenario.seed, "noise")
+        self._rng = RandomStream(scenario.seed, "noise")
         self._sealers = {office: Sealer(consortium, signer, 1) for office, signer in signers.items()}
         self._openers = {office: Opener(consortium, office, 1) for office in signers}
 
     def __call__(self, now: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> str:
-        """Why the receiver refuses this message when it arrives changed."""
+        """Flip bits in the message's frame, and return the receiver's reason for rejecting it."""
         kind = type(message)
         frame = bytearray(self._sealers[sender].seal_anything(message, receiver, CARRIED_LIKE.get(kind, kind)))
-        for bit in self._chance.sample(range(8 * len(frame)), self._chance.between(1, 8)):
+        for bit in self._rng.sample(range(8 * len(frame)), self._rng.between(1, 8)):
             frame[bit >> 3] ^= 1 << (bit & 7)
         opened = self._openers[receiver].open(sender, bytes(frame), now)
         refused = isinstance(opened, WireError)

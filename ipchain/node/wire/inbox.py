@@ -49,20 +49,20 @@ class Inbox:
         return not lost
 
     def take(self) -> Envelope | None:
-        """The next one to be dealt with; None when nothing waits."""
-        for turns in self._classes.values():
-            envelope = turns.take()
+        """Return the next envelope to handle; None if the inbox is empty."""
+        for queues in self._classes.values():
+            envelope = queues.take()
             if envelope is not None:
                 return envelope
         return None
 
     def __len__(self) -> int:
-        return sum(len(turns) for turns in self._classes.values())
+        return sum(len(queues) for queues in self._classes.values())
 
     @property
     def is_half_full(self) -> bool:
         """True if any queue is more than half full."""
-        return any(turns.is_half_full for turns in self._classes.values())
+        return any(queues.is_half_full for queues in self._classes.values())
 
     def let_go(self) -> int:
         """Drop all queued envelopes and return their number."""
@@ -73,7 +73,7 @@ class Inbox:
         return lost
 
     def waiting(self, peer: OfficeId, traffic: Traffic) -> tuple[int, int]:
-        """How many envelopes of this peer and class wait, and their bytes."""
+        """Return the number and total size of the queued envelopes of this peer and class."""
         return self._classes[traffic].waiting(peer)
 
 
@@ -130,7 +130,7 @@ class _Queue:
         self.size_bytes = 0
 
     def put(self, envelope: Envelope) -> int:
-        """Returns how many envelopes were lost."""
+        """Queue an envelope, and return how many envelopes were dropped."""
         lost = 0
         while self._is_full_for(envelope):
             lost += 1

@@ -143,24 +143,27 @@ KINDS: Final[tuple[Kind, ...]] = (
 )  # fmt: skip
 
 
-def _of_plugin(plugin: Plugin) -> tuple[Kind, ...]:
+def _list_plugin_kinds(plugin: Plugin) -> tuple[Kind, ...]:
     structs = wire_types(plugin).values()
-    own = (
-        Kind(cast("int", one.__struct_config__.tag), 1, one.__name__, one, plugin.name, CONSENSUS) for one in structs
+    plugin_kinds = (
+        Kind(cast("int", struct.__struct_config__.tag), 1, struct.__name__, struct, plugin.name, CONSENSUS)
+        for struct in structs
     )
-    return (*(kind for kind in KINDS if kind.protocol == plugin.description.variant_of), *own)
+    return (*(kind for kind in KINDS if kind.protocol == plugin.description.variant_of), *plugin_kinds)
 
 
-_BEYOND_THE_TABLE: Final[Mapping[str, tuple[Kind, ...]]] = catalogue("protocol", dict.fromkeys(MODELS, ()), _of_plugin)
+_PLUGIN_KINDS: Final[Mapping[str, tuple[Kind, ...]]] = catalogue(
+    "protocol", dict.fromkeys(MODELS, ()), _list_plugin_kinds
+)
 
 
 def kinds_of(protocol: str) -> tuple[Kind, ...]:
-    """The kinds of this protocol and the common ones."""
-    return (*(kind for kind in KINDS if kind.protocol in {None, protocol}), *_BEYOND_THE_TABLE[protocol])
+    """List the kinds of this protocol and the common ones."""
+    return (*(kind for kind in KINDS if kind.protocol in {None, protocol}), *_PLUGIN_KINDS[protocol])
 
 
 def by_code(protocol: str) -> Mapping[int, Mapping[int, Kind]]:
-    """The kinds of a protocol by number, then by version."""
+    """Index the kinds of a protocol by number, then by version."""
     table: dict[int, dict[int, Kind]] = {}
     for kind in kinds_of(protocol):
         table.setdefault(kind.code, {})[kind.version] = kind
@@ -168,5 +171,5 @@ def by_code(protocol: str) -> Mapping[int, Mapping[int, Kind]]:
 
 
 def newest(protocol: str) -> Mapping[type[Message], Kind]:
-    """The row in which a struct is sent: the newest of its versions."""
+    """Map each struct to the kind that it is sent as: its newest version."""
     return {kind.message: kind for kind in sorted(kinds_of(protocol), key=lambda kind: kind.version)}

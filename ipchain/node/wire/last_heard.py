@@ -34,38 +34,36 @@ class Recalled(Struct, frozen=True, array_like=True, tag=242):
 
 
 class SignedHeader(NamedTuple):
-    """The instance number and record count (`counted`) of a frame that the office provably signed."""
+    """The instance number (`life`) and the `records` field of a frame that the office provably signed."""
 
     life: int
     records: int
 
 
-def counted(held: int) -> int:
-    """The `records` field for a store of this size: one more, because 0 means that the sender is not voting.
+def counted(record_count: int) -> int:
+    """Return the `records` field for a store of this size: one more, because 0 means that the sender is not voting.
 
     Such a frame depends on no record and must not replace one that does.
     """
-    return held + 1
+    return record_count + 1
 
 
 def shown(frame: bytes) -> bytes:
-    """The proof that this frame was signed."""
+    """Build the proof that this frame was signed."""
     return frame[:HEADER_BYTES] + digest(frame[HEADER_BYTES:-SIGNATURE_BYTES]) + frame[-SIGNATURE_BYTES:]
 
 
 def header_in(proof: bytes, consortium: Consortium, me: OfficeId) -> SignedHeader | None:
-    """The header in a proof; None unless `me` signed it in the current epoch."""
+    """Verify a proof and return its header; None unless `me` signed it in the current epoch."""
     if len(proof) != SHOWN_BYTES:
         return None
-    packed, payload_digest, signature = (
-        proof[:HEADER_BYTES],
-        proof[HEADER_BYTES:-SIGNATURE_BYTES],
-        proof[-SIGNATURE_BYTES:],
-    )
+    packed = proof[:HEADER_BYTES]
+    payload_digest = proof[HEADER_BYTES:-SIGNATURE_BYTES]
+    signature = proof[-SIGNATURE_BYTES:]
     header = unpack(packed)
     if header.epoch != consortium.epoch:
         return None
-    said = statement_over(consortium.protocol, header, packed, payload_digest)
-    if not consortium.current.verifier.verify(me, PURPOSE, said, signature):
+    signed_bytes = statement_over(consortium.protocol, header, packed, payload_digest)
+    if not consortium.current.verifier.verify(me, PURPOSE, signed_bytes, signature):
         return None
     return SignedHeader(header.instance, header.records)

@@ -13,7 +13,7 @@ MIB: Final = 1024 * KIB
 # ---- one frame ----------------------------------------------------------------------------------
 
 MOST_FRAME_BYTES: Final = 256 * KIB
-"""Header, payload and signature together. Also the most of a publish that carries several frames."""
+"""Header, payload and signature together. Also the limit for a publish that carries several frames."""
 
 MOST_STRING_BYTES: Final = 192 * KIB
 """One text or one binary inside a payload."""

@@ -34,7 +34,7 @@ class Opener:
         self._receiver = self._receiver_for(consortium, me, instance, 0)
 
     def open(self, topic_sender: str, data: bytes, now_us: Micros) -> Envelope | WireError:
-        """What one frame holds. `topic_sender` is the office whose topic it came under, `now_us` a monotonic moment."""
+        """Verify and decode one frame. It came under the topic of `topic_sender`, at the monotonic time `now_us`."""
         frame = checks.Incoming(topic_sender, data, now_us)
         receiver = self._receiver
         for check in checks.CHECKS:
@@ -70,7 +70,7 @@ class Opener:
         self._receiver.current_view = view
 
     def set_instance(self, instance: int) -> None:
-        """This process has raised its instance number."""
+        """Use the higher instance number that this process has taken."""
         self._receiver.instance = instance
 
     def move_to(self, consortium: Consortium) -> None:
@@ -86,23 +86,30 @@ class Opener:
     # ---- what the host may ask -------------------------------------------------------------------
 
     def muted_until(self, peer: OfficeId) -> Micros | None:
-        """When this member will be heard again; None when it is not muted."""
+        """Return the time until which this peer is muted; None if it is not."""
         return self._peers[peer].failures.muted_until
 
     def latest_of(self, peer: OfficeId) -> bytes:
-        """The proof of this peer's frame with the highest record count; empty if none was received."""
+        """Return the proof of this peer's frame with the highest record count; empty if none was received."""
         return self._peers[peer].latest
 
     def restore_latest(self, peer: OfficeId, proof: bytes) -> None:
         """Begin with a verified `latest_of` from before this start."""
-        header, known = unpack(proof), self._peers[peer]
-        known.longest, known.latest = (header.epoch, header.records), proof
+        header, peer_state = unpack(proof), self._peers[peer]
+        peer_state.longest, peer_state.latest = (header.epoch, header.records), proof
 
     def voter_of(self, peer: OfficeId) -> int:
-        """The highest instance of this peer that was seen voting; 0 for none."""
+        """Return the highest instance of this peer that was seen voting; 0 for none."""
         return self._peers[peer].voter
 
-    def later_than(self, peer: OfficeId, life: int) -> bytes:
-        """The proof of a frame from a higher instance of this peer, preferably that of `latest_of`; empty if none."""
-        known = self._peers[peer]
-        return next((one for one in (known.latest, known.newest[1]) if one and unpack(one).instance > life), b"")
+    def later_than(self, peer: OfficeId, instance: int) -> bytes:
+        """Return the proof of a frame from a higher instance of this peer, preferably `latest_of`; empty if none."""
+        peer_state = self._peers[peer]
+        return next(
+            (
+                proof
+                for proof in (peer_state.latest, peer_state.newest[1])
+                if proof and unpack(proof).instance > instance
+            ),
+            b"",
+        )

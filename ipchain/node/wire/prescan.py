@@ -17,46 +17,46 @@ from ipchain.node.wire.reasons import Reason
 
 
 def values_in(payload: bytes) -> int | Reason:
-    """How many values these bytes hold, or why they must not be decoded. At most MOST_ITEMS steps, whatever they say.
+    """Count the values in a payload, or return why it must not be decoded. It takes at most MOST_ITEMS steps.
 
     1 <= result <= MOST_ITEMS; arrays are values too.
     """
     formats = _FORMATS
     end = len(payload)
     position = 0
-    items = owed = 1  # values read and owed; values owed
-    closing: list[int] = []  # for every array still open, how much is owed when it closes
-    while owed:
+    items = pending = 1  # all values announced so far; those not yet read
+    closing: list[int] = []  # for every open array, the value of `pending` at which it closes
+    while pending:
         if position >= end:
             return Reason.TRUNCATED
-        what, argument, width, least, most = formats[payload[position]]
+        category, argument, width, minimum, maximum = formats[payload[position]]
         position += 1
-        owed -= 1
+        pending -= 1
         if width:
-            behind = position + width
-            if behind > end:
+            argument_end = position + width
+            if argument_end > end:
                 return Reason.TRUNCATED
-            argument = int.from_bytes(payload[position:behind])
-            if not least <= argument <= most:
+            argument = int.from_bytes(payload[position:argument_end])
+            if not minimum <= argument <= maximum:
                 return Reason.NOT_MINIMAL
-            position = behind
-        if what == _STRING:
+            position = argument_end
+        if category == _STRING:
             if argument > MOST_STRING_BYTES:
                 return Reason.STRING_LENGTH
             position += argument
-        elif what == _ARRAY:
-            while closing and closing[-1] > owed:
+        elif category == _ARRAY:
+            while closing and closing[-1] > pending:
                 closing.pop()
-            closing.append(owed)
-            owed += argument
+            closing.append(pending)
+            pending += argument
             items += argument
             if len(closing) > MOST_DEPTH:
                 return Reason.DEPTH
             if items > MOST_ITEMS:
                 return Reason.ITEMS
-            if owed > end - position:
+            if pending > end - position:
                 return Reason.TRUNCATED
-        elif what == _REFUSED:
+        elif category == _REFUSED:
             return _REFUSALS[argument]
     if position > end:
         return Reason.TRUNCATED
@@ -69,27 +69,27 @@ _ARRAY: Final = 2
 _REFUSED: Final = 3
 
 _Format = tuple[int, int, int, int, int]
-"""What a first byte announces, its argument, and the width of one that follows, with its least and most.
+"""For one first byte: its category, its argument, and the width, minimum and maximum of an argument that follows.
 
-The argument is a length, or a number's unsigned bits. When `width` is not 0 it stands in the next bytes and must
-lie between the two ends, or a shorter format would have done. Of what is refused it is the place in `_REFUSALS`.
+The argument is a length, or a number's unsigned bits. If the width is not 0, the argument is in the next bytes and must
+lie within the bounds, or a shorter format would have done. For a refused format it is the index in `_REFUSALS`.
 """
 
 _REFUSALS: Final = (Reason.MAP, Reason.RESERVED, Reason.EXTENSION, Reason.FLOAT)
 
 
-def _formats() -> tuple[_Format, ...]:
-    """One entry for each first byte; the default covers small numbers, nil and booleans."""
+def _build_formats() -> tuple[_Format, ...]:
+    """Build one entry for each first byte; the default covers small numbers, nil and booleans."""
     table: list[_Format] = [(_NUMBER, 0, 0, 0, 0)] * 256
-    for first in range(0x90, 0xA0):
-        table[first] = (_ARRAY, first & 0x0F, 0, 0, 0)
-    for first in range(0xA0, 0xC0):
-        table[first] = (_STRING, first & 0x1F, 0, 0, 0)
-    for first, what, width, least, most in _LONG_FORMS:
-        table[first] = (what, 0, width, least, most)
-    for reason, bytes_of_it in _REFUSED_BYTES.items():
-        for first in bytes_of_it:
-            table[first] = (_REFUSED, _REFUSALS.index(reason), 0, 0, 0)
+    for first_byte in range(0x90, 0xA0):
+        table[first_byte] = (_ARRAY, first_byte & 0x0F, 0, 0, 0)
+    for first_byte in range(0xA0, 0xC0):
+        table[first_byte] = (_STRING, first_byte & 0x1F, 0, 0, 0)
+    for first_byte, category, width, minimum, maximum in _LONG_FORMS:
+        table[first_byte] = (category, 0, width, minimum, maximum)
+    for reason, refused_bytes in _REFUSED_BYTES.items():
+        for first_byte in refused_bytes:
+            table[first_byte] = (_REFUSED, _REFUSALS.index(reason), 0, 0, 0)
     return tuple(table)
 
 
@@ -120,6 +120,6 @@ _LONG_FORMS: Final = (
     (0xDC, _ARRAY, 2, 16, 0xFFFF),
     (0xDD, _ARRAY, 4, 0x1_0000, 0xFFFF_FFFF),
 )
-"""First byte, what it announces, the width of its argument, and the arguments no shorter form could hold."""
+"""First byte, category, width of the argument, and the range of arguments that no shorter form could hold."""
 
-_FORMATS: Final = _formats()
+_FORMATS: Final = _build_formats()

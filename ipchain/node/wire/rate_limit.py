@@ -17,7 +17,7 @@ from ipchain.node.wire.limits import MIB, MOST_FRAME_BYTES
 SIGNATURE_CHECK_US: Final[Micros] = 120
 BYTES_DIGESTED_PER_US: Final = 256
 VALUE_CHECK_US: Final[Micros] = 1
-"""What checking is taken to cost: a signature, the digests of so many bytes, the scan and the ranges of one value.
+"""The assumed costs of checking: one signature, the bytes hashed per microsecond, and scanning and checking one value.
 
 Measured on one shared core, with the order of magnitude that any core of today has: a vote 0.17 ms, a batch of
 500 entries 2.4 ms, one entry of 184 KB 1.0 ms, 1,900 small entries 7.2 ms.
@@ -26,7 +26,7 @@ Measured on one shared core, with the order of magnitude that any core of today 
 
 @dataclass(frozen=True, slots=True)
 class Rate:
-    """So many tokens each second, and at most `burst` saved up."""
+    """The refill rate of a token bucket, and its capacity (`burst`)."""
 
     per_second: int
     burst: int
@@ -50,12 +50,12 @@ class Budgets:
 
     def __post_init__(self) -> None:
         invariant(self.sync.burst >= MOST_FRAME_BYTES, "wire.burst-admits-a-frame", burst=self.sync.burst)
-        dearest_us = checking_us(MOST_FRAME_BYTES)
-        invariant(self.checking.burst >= dearest_us, "wire.burst-admits-a-check", burst=self.checking.burst)
+        max_cost_us = checking_us(MOST_FRAME_BYTES)
+        invariant(self.checking.burst >= max_cost_us, "wire.burst-admits-a-check", burst=self.checking.burst)
 
 
 def checking_us(size_bytes: int) -> Micros:
-    """What a frame of this size is taken to cost up to its signature."""
+    """Estimate the cost of checking a frame of this size, up to and including its signature."""
     return SIGNATURE_CHECK_US + size_bytes // BYTES_DIGESTED_PER_US
 
 
@@ -73,7 +73,7 @@ class PeerBuckets:
         }
 
     def pay(self, traffic: Traffic, size_bytes: int, now_us: Micros) -> bool:
-        """True when this frame is within both buckets it touches; only then anything is taken."""
+        """Charge a frame to its traffic class and to the checking time. False, and no charge, if either is short."""
         bucket = self._of_class[traffic]
         tokens = size_bytes if traffic is Traffic.SYNC else 1
         cost_us = checking_us(size_bytes)
@@ -91,19 +91,19 @@ class PeerBuckets:
 class Bucket:
     """Tokens of one kind. Counts in millionths of a token, so that no microsecond is lost to rounding."""
 
-    __slots__ = ("_filled_at", "_level", "_most", "_per_us")
+    __slots__ = ("_capacity", "_filled_at", "_level", "_per_us")
 
     def __init__(self, rate: Rate) -> None:
         self._per_us = rate.per_second  # millionths of a token in each microsecond
-        self._most = self._level = rate.burst * SECOND
+        self._capacity = self._level = rate.burst * SECOND
         self._filled_at: Micros | None = None
 
     def holds(self, tokens: int, now_us: Micros) -> bool:
-        """True when so many can be taken now. A moment before the last one adds nothing."""
+        """Refill the bucket, and return whether it has this many tokens. An earlier time than the last adds none."""
         if self._filled_at is None:
             self._filled_at = now_us
         elif now_us > self._filled_at:
-            self._level = min(self._most, self._level + (now_us - self._filled_at) * self._per_us)
+            self._level = min(self._capacity, self._level + (now_us - self._filled_at) * self._per_us)
             self._filled_at = now_us
         return self._level >= tokens * SECOND
 

@@ -18,7 +18,7 @@ from ipchain.node.wire.limits import REMEMBERED_FRAMES
 from ipchain.node.wire.reasons import Reason
 
 _DIGEST_BYTES: Final = 16
-_ALL: Final = (1 << REMEMBERED_FRAMES) - 1
+_WINDOW_MASK: Final = (1 << REMEMBERED_FRAMES) - 1
 
 
 class ReplayWindow:
@@ -38,7 +38,7 @@ class ReplayWindow:
         """Bit i is set when the number i below the highest was used."""
 
     def seen(self, header: Header, frame: bytes, *, is_will: bool = False) -> Reason | None:
-        """Why this frame is a repetition, or None. From now on its digest is known."""
+        """Return why this frame is a replay, or None, and remember its digest."""
         digest = hashlib.blake2b(frame, digest_size=_DIGEST_BYTES).digest()
         if digest in self._frames:
             return Reason.DUPLICATE
@@ -64,11 +64,14 @@ class ReplayWindow:
         self._frames.popitem()  # the bitmap replaces the digest
         instance, sequence = header.instance, header.sequence
         if instance > self.newest_instance:
-            self.newest_instance, self._highest, self._used, self._will = instance, sequence, 1, -1
+            self.newest_instance = instance
+            self._highest = sequence
+            self._used = 1
+            self._will = -1
         elif sequence > self._highest:
             step = sequence - self._highest
             # A step may be as large as a frame says; shifted by that much, a number would not fit in memory.
-            self._used = (self._used << step & _ALL | 1) if step < REMEMBERED_FRAMES else 1
+            self._used = (self._used << step & _WINDOW_MASK | 1) if step < REMEMBERED_FRAMES else 1
             self._highest = sequence
         elif self._highest - sequence < REMEMBERED_FRAMES:
             self._used |= 1 << self._highest - sequence

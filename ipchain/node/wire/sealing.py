@@ -65,7 +65,7 @@ class Sealer:
         self.move_to(consortium)
 
     def move_to(self, consortium: Consortium) -> None:
-        """From now on frames are of this consortium's epoch."""
+        """Seal all further frames for this consortium's epoch."""
         office = self._signer.office
         invariant(office in consortium.current.membership, "wire.office-sits-in-its-consortium", me=office)
         self._consortium = consortium
@@ -73,28 +73,28 @@ class Sealer:
         self._tag = network_tag(consortium.network)
 
     def seal(self, message: Message, to: OfficeId | None = None) -> bytes:
-        """The next frame, to one member or, with None, to all. Raises Unsendable, and then uses no number."""
+        """Seal the next frame, for one member or, with None, for all. Raises Unsendable, and then uses no number."""
         kind = self._kinds[type(message)]
         payload = encode(message)
-        refusal = _refusal(message, payload)
+        refusal = _find_refusal(message, payload)
         if refusal is not None:
             raise Unsendable(kind.name, refusal, len(payload))
         seat_of = self._consortium.current.membership.seat_of
-        return self._numbered(kind, payload, EVERYONE if to is None else seat_of[to])
+        return self._seal_next(kind, payload, EVERYONE if to is None else seat_of[to])
 
     def seal_anything(self, message: Message, to: OfficeId, like: type[Struct]) -> bytes:
-        """The next frame, with the kind of `like` and without checks, as a dishonest office could make it."""
-        return self._numbered(self._kinds[like], encode(message), self._consortium.current.membership.seat_of[to])
+        """Seal the next frame with the kind of `like` and without checks, as a Byzantine office could."""
+        return self._seal_next(self._kinds[like], encode(message), self._consortium.current.membership.seat_of[to])
 
     def seal_to_self(self) -> bytes:
-        """An empty frame to this office, to test that the broker forwards its messages.
+        """Seal an empty frame to this office, to test that the broker forwards its messages.
 
         It also shows another process with the same key which of them has the higher instance.
         """
         me = self._consortium.current.membership.seat_of[self._signer.office]
-        return self._numbered(self._kinds[Relay], encode(Relay(())), me)
+        return self._seal_next(self._kinds[Relay], encode(Relay(())), me)
 
-    def _numbered(self, kind: Kind, payload: bytes, recipient: int) -> bytes:
+    def _seal_next(self, kind: Kind, payload: bytes, recipient: int) -> bytes:
         self._sequence += 1
         header = Header(
             magic=MAGIC,
@@ -114,12 +114,12 @@ class Sealer:
 
 
 def seal(header: Header, payload: bytes, protocol: str, signer: Signer) -> bytes:
-    """The frame: header, payload, and the signer's signature over both. Checks nothing."""
+    """Build a frame from a header, a payload and a signature over both. It checks nothing."""
     packed = pack(header)
     return packed + payload + signer.sign(PURPOSE, statement(protocol, header, packed, payload))
 
 
-def _refusal(message: Message, payload: bytes) -> Reason | None:
+def _find_refusal(message: Message, payload: bytes) -> Reason | None:
     if len(payload) > MOST_PAYLOAD_BYTES:
         return Reason.LENGTH
     if not is_in_range(message):
@@ -131,7 +131,7 @@ def _refusal(message: Message, payload: bytes) -> Reason | None:
 
 
 def next_instance(last: int, clock_us: Micros, step: int) -> int:
-    """The instance number for a new start, below 2**64. The caller stores it before sending a frame.
+    """Choose the instance number for a new start, below 2**64. The caller stores it before sending a frame.
 
     `last` is the stored number (0 for none), `clock_us` the Unix time. Either alone can go back, and peers reject a
     number below one they have seen. `step` is random and at least 1, so that two starts from copies of one disk get
