@@ -33,7 +33,7 @@ class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):
 
 
 class DepositRequest(ConfidentialRequest, frozen=True, array_like=True, tag=424):
-    """The same for a text that stays off the ledger. `code` is its access code, if `terms` say that it has one."""
+    """A request whose text stays off the ledger. `code` is its access code, if `terms` say that it has one."""
 
     terms: Terms
     code: str = ""
@@ -72,24 +72,24 @@ def deposit_request(
 
 
 def sealed(
-    asked: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool = True
+    request: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool = True
 ) -> ConfidentialAction | Endorsed:
     """Encrypt the text for its readers, or keep it as a deposit. Returns the action that goes on the ledger.
 
     Unless the reference `is_new`, the office will ignore the request, and a text that was erased does not come back.
     """
-    action = _sealed(asked, reference, cipher, is_new=is_new)
-    if isinstance(asked, EndorsedConfidentialRequest | EndorsedDepositRequest):
-        return Endorsed(asked.verb, encode(action), asked.endorsements)
+    action = _seal_text(request, reference, cipher, is_new=is_new)
+    if isinstance(request, EndorsedConfidentialRequest | EndorsedDepositRequest):
+        return Endorsed(request.verb, encode(action), request.endorsements)
     return action
 
 
-def _sealed(asked: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool) -> ConfidentialAction:
-    bound_to = about(cipher.office, reference, asked.verb, asked.action)
-    if not isinstance(asked, DepositRequest):
-        return ConfidentialAction(asked.verb, asked.action, cipher.seal(bound_to, asked.readers, asked.text))
-    held = DepositContents(Opening(asked.text, cipher.salt()), asked.code)
+def _seal_text(request: ConfidentialRequest, reference: str, cipher: TextCipher, *, is_new: bool) -> ConfidentialAction:
+    bound_to = about(cipher.office, reference, request.verb, request.action)
+    if not isinstance(request, DepositRequest):
+        return ConfidentialAction(request.verb, request.action, cipher.seal(bound_to, request.readers, request.text))
+    contents = DepositContents(Opening(request.text, cipher.salt()), request.code)
     if is_new:
-        held = cipher.vault.setdefault((cipher.office, reference), held)
-    fingerprint = Fingerprint(cipher.commit(bound_to, held.opening), asked.readers, asked.terms)
-    return ConfidentialAction(asked.verb, asked.action, fingerprint)
+        contents = cipher.vault.setdefault((cipher.office, reference), contents)
+    fingerprint = Fingerprint(cipher.commit(bound_to, contents.opening), request.readers, request.terms)
+    return ConfidentialAction(request.verb, request.action, fingerprint)

@@ -33,7 +33,7 @@ RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 
 
 EVICT_EVERY: Final = 1024
-"""Once in so many blocks, an office evicts the shared results that are as many blocks old."""
+"""The interval, in blocks, at which an office evicts the shared results that are this many blocks old."""
 
 MOST_RESULTS: Final = 5_000
 """With more shared results, as large blocks bring, only those of the newest `FEW_BLOCKS` stay."""
@@ -53,7 +53,7 @@ class SharedExecution(Struct):
     evicted_below: Height = 0
 
     def make_room(self, height: Height) -> None:
-        """Evict early if there are many results. An office has committed the block of this height."""
+        """Evict early if there are too many results. Call it when an office has committed the block at `height`."""
         if len(self.executions.rights) > MOST_RESULTS and height - FEW_BLOCKS > self.evicted_below:
             self.evict(height - FEW_BLOCKS)
 
@@ -76,7 +76,7 @@ class OfficeConfig(Struct, frozen=True):
     - `review_us`: how long the office examines an extension before it answers.
     - `relay_window_us`: how long new entries may wait to travel together (`relay`).
     - `proves_decisions`: whether the model's decisions carry a quorum of signatures. `trusts_members`: the model
-      tolerates no liar.
+      tolerates no Byzantine member.
     - `keys`: the public keys of all offices, needed for key changes on the ledger. `renewals`: key changes made in the
       consortium file. `ring`, `consensus_ring`: this office's event and consensus keys, where they can change.
     - `archive`: the source of older blocks. Without it all blocks stay in memory.

@@ -59,21 +59,21 @@ class ConsensusKeys:
 
     def trace_vote_keys(self, height: Height, batch: Batch, proof: Proof | None, epochs: Epochs) -> Sequence[Effect]:
         """Report the keys of the votes that decided a block. It matters once a consensus key has changed."""
-        seen = KeysUsed(self._first, self.keys)
-        if not proves(proof, height - epochs.base_of(height), batch.digest, epochs.roster.at(height - 1), seen):
+        keys_used = KeysUsed(self._first, self.keys)
+        if not proves(proof, height - epochs.base_of(height), batch.digest, epochs.roster.at(height - 1), keys_used):
             return NOTHING
-        keys = tuple((office, key.hex()) for office, key in sorted(seen.seen.items()))
+        keys = tuple((office, key.hex()) for office, key in sorted(keys_used.seen.items()))
         return (Observe(VotesCounted(self.signer.office, height, keys)),)
 
     def without_unsigned(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Drop the messages that peers would reject because the office has no valid key."""
         if self._signer is None or self._signer.has_key:
             return effects
-        waits = self._signer.newest() is not None
+        has_next_key = self._signer.newest() is not None
         return [
             effect
             for effect in effects
-            if not isinstance(effect, Send | Broadcast) or (waits and not _is_unsigned(effect.message))
+            if not isinstance(effect, Send | Broadcast) or (has_next_key and not _is_unsigned(effect.message))
         ]
 
 
@@ -106,7 +106,7 @@ class KeyedCore:
         return self._consensus_keys.without_unsigned(effects) if effects else NOTHING
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """The core's own: it says nothing."""
+        """Return the core's own fast path, which sends no messages and so needs no filter."""
         return with_fast_path(self._core, fallback)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
@@ -126,7 +126,7 @@ class KeyedCore:
 def changed_consensus_keys(state_events: Sequence[StateEvent], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
     """Return the consensus keys that a block changed, valid from the next epoch. Empty bytes mean no key."""
     return {
-        one.change.office: keys.consensus_key(one.change.office, one.from_height) or b""
-        for one in state_events
-        if isinstance(one, KeyChangeApplied) and one.change.role is KeyRole.CONSENSUS
+        event.change.office: keys.consensus_key(event.change.office, event.from_height) or b""
+        for event in state_events
+        if isinstance(event, KeyChangeApplied) and event.change.role is KeyRole.CONSENSUS
     }

@@ -20,7 +20,7 @@ EXECUTE_TIMER: Final = "office:execute"
 
 
 class DeferredExecutionOffice(Office):
-    """`after_us` is how long execution waits for the reply to be sent."""
+    """An office that executes commits late. `after_us` is how long execution waits for the reply to be sent."""
 
     __slots__ = ("_after_us", "_deferred")
 
@@ -32,37 +32,37 @@ class DeferredExecutionOffice(Office):
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request."""
-        first = self._run_deferred(now)
+        deferred_effects = self._run_deferred(now)
         effects = super().submit(now, legal_date, reference, request)
-        return [*first, *effects] if first else effects
+        return [*deferred_effects, *effects] if deferred_effects else effects
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer."""
-        first = self._run_deferred(now)
+        deferred_effects = self._run_deferred(now)
         if timer == EXECUTE_TIMER:
-            return first
+            return deferred_effects
         effects = super().timeout(now, timer)
-        return [*first, *effects] if first else effects
+        return [*deferred_effects, *effects] if deferred_effects else effects
 
     def _receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        first = self._run_deferred(now)
+        deferred_effects = self._run_deferred(now)
         if type(message) is Relay:
             effects = self._receive_relay(now, message)
         else:
             effects = self._execute_commits(now, self._defer_commit(self._core.receive(now, sender, message)))
-        return [*first, *effects] if first else effects
+        return [*deferred_effects, *effects] if deferred_effects else effects
 
     def _defer_commit(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Return the effects to apply now, holding back a commit that can wait."""
         kinds = [type(effect) for effect in effects]
         if Commit not in kinds:
             return effects
-        place = kinds.index(Commit)
+        commit_index = kinds.index(Commit)
         # Timers and messages that follow the commit must not be delayed.
-        if Persist not in kinds[:place] or not {Commit, Observe}.issuperset(kinds[place:]):
+        if Persist not in kinds[:commit_index] or not {Commit, Observe}.issuperset(kinds[commit_index:]):
             return effects
-        self._deferred = effects[place:]
-        return [*effects[:place], SetTimer(EXECUTE_TIMER, self._after_us)]
+        self._deferred = effects[commit_index:]
+        return [*effects[:commit_index], SetTimer(EXECUTE_TIMER, self._after_us)]
 
     def _run_deferred(self, now: Micros) -> Sequence[Effect]:
         """Apply the deferred effects."""

@@ -1,7 +1,7 @@
 """Disclosure of a confidential text by a reader, its check by any other office, and the erasure of deposits.
 
-    shown = read_confidential(office, cipher, "EM", reference)   # a `Disclosure`, or why it cannot be read
-    fault = check_disclosure(office, cipher, shown)              # empty if it matches the ledger
+    disclosure = read_confidential(office, cipher, "EM", reference)   # a `Disclosure`, or why it cannot be read
+    fault = check_disclosure(office, cipher, disclosure)              # empty if it matches the ledger
 
 Not here: submitting texts (`confidential_request`), and checks without a ledger (`ipchain.node.disclosure_file`).
 """
@@ -22,7 +22,7 @@ from ipchain.rights.view import EntryAt
 
 NoContents = Literal["no-contents"]
 Withheld = Literal["unknown-deposit", "erased", "not-named", "not-held", "wrong-code"]
-"""Why an office does not give or keep the contents of a deposit. `not-held`: it may have them, and does not."""
+"""Why an office does not give or keep the contents of a deposit. `not-held`: it is entitled to them, but has none."""
 
 DisclosureFault = Literal["", "another-text"] | NoContents | Withheld
 
@@ -60,12 +60,11 @@ def read_confidential(
 def erase_due(office: Office, cipher: TextCipher, today: date = date.min) -> int:
     """Delete the contents that are erased by the ledger's day, or by `today`. Returns how many the office had."""
     registers = office.registers
-    held = [
-        key for key in dict.fromkeys(registers.deposits.take_due(max(today, registers.today))) if key in cipher.vault
-    ]
-    for key in held:
+    due_keys = dict.fromkeys(registers.deposits.take_due(max(today, registers.today)))
+    stored_keys = [key for key in due_keys if key in cipher.vault]
+    for key in stored_keys:
         del cipher.vault[key]
-    return len(held)
+    return len(stored_keys)
 
 
 def erase_unentered(office: Office, cipher: TextCipher) -> None:
@@ -82,12 +81,13 @@ def erase_unentered(office: Office, cipher: TextCipher) -> None:
 def _from_vault(office: Office, cipher: TextCipher, key: DepositKey, code: str | None) -> Opening | Withheld:
     if fault := _why_withheld(office, cipher, key):
         return fault
-    held, deposit = cipher.vault.get(key), office.registers.deposits[key]
-    if held is None:
+    contents = cipher.vault.get(key)
+    deposit = office.registers.deposits[key]
+    if contents is None:
         return "not-held"
     if code is None or not deposit.asks_code_at(cipher.office):
-        return held.opening
-    return held.opening if held.code and compare_digest(held.code.encode(), code.encode()) else "wrong-code"
+        return contents.opening
+    return contents.opening if contents.code and compare_digest(contents.code.encode(), code.encode()) else "wrong-code"
 
 
 def _why_withheld(office: Office, cipher: TextCipher, key: DepositKey) -> Withheld | None:
@@ -101,46 +101,49 @@ def _why_withheld(office: Office, cipher: TextCipher, key: DepositKey) -> Withhe
 
 
 def check_disclosure(
-    office: Office, cipher: TextCipher, shown: Disclosure, *, keep: bool = False, code: str = ""
+    office: Office, cipher: TextCipher, disclosure: Disclosure, *, keep: bool = False, code: str = ""
 ) -> DisclosureFault:
     """Return why the disclosure does not match the office's ledger, or why it may not `keep` it; else empty.
 
-    What is kept replaces a damaged copy, whose access code stays unless `code` gives it anew.
+    A kept disclosure replaces a damaged copy, whose access code stays unless `code` gives a new one.
     """
-    bound = confidential_contents_of(shown.entry)
+    bound = confidential_contents_of(disclosure.entry)
     if bound is None:
         return NO_CONTENTS
-    content = shown.entry.content
+    content = disclosure.entry.content
     key = (content.office, content.reference)
-    own, deposit = entry_with_contents(office, *key), office.registers.deposits.get(key)
+    local_entry = entry_with_contents(office, *key)
+    deposit = office.registers.deposits.get(key)
     # Of another ledger's deposit the office has only the commitment, which binds the entry's action too.
     is_copied = isinstance(bound.contents, Fingerprint) and deposit and deposit.commitment == bound.contents.commitment
-    if not (own.body == shown.entry.body if own else is_copied):
+    if not (local_entry.body == disclosure.entry.body if local_entry else is_copied):
         return NO_CONTENTS
-    if not cipher.fits(bound.about, bound.contents, shown.opening):
+    if not cipher.fits(bound.about, bound.contents, disclosure.opening):
         return "another-text"
     if not isinstance(bound.contents, Fingerprint):
         return ""
     fault = _why_withheld(office, cipher, key)
     if keep and fault is None:
-        had = cipher.vault.get(key)
-        if code or had is None or had.opening != shown.opening:
-            is_asked = office.registers.deposits[key].asks_code_at(cipher.office)
-            cipher.vault[key] = DepositContents(shown.opening, (code or (had.code if had else "")) if is_asked else "")
+        stored = cipher.vault.get(key)
+        if code or stored is None or stored.opening != disclosure.opening:
+            access_code = ""
+            if office.registers.deposits[key].asks_code_at(cipher.office):
+                access_code = code or (stored.code if stored else "")
+            cipher.vault[key] = DepositContents(disclosure.opening, access_code)
     return fault if fault is not None and (keep or fault == "unknown-deposit") else ""
 
 
 def entries_with_contents(office: Office) -> Iterator[SignedTransaction]:
-    """Every entry with confidential contents on the office's copy of the ledger, in its order; refused ones too."""
-    for at in office.registers.confidential_entries.values():
-        yield _entry_at(office, at)
+    """Yield every entry with confidential contents on the office's ledger, in order, including refused ones."""
+    for position in office.registers.confidential_entries.values():
+        yield _read_entry(office, position)
 
 
 def entry_with_contents(office: Office, entered_by: OfficeId, reference: str) -> SignedTransaction | None:
-    """The entry with confidential contents under this reference, if the office's ledger has one."""
-    at = office.registers.confidential_entries.get((entered_by, reference))
-    return None if at is None else _entry_at(office, at)
+    """Return the entry with confidential contents under this reference; None if the office's ledger has none."""
+    position = office.registers.confidential_entries.get((entered_by, reference))
+    return None if position is None else _read_entry(office, position)
 
 
-def _entry_at(office: Office, at: EntryAt) -> SignedTransaction:
-    return office.decisions.decision(at.height)[0].entries[at.index]
+def _read_entry(office: Office, position: EntryAt) -> SignedTransaction:
+    return office.decisions.decision(position.height)[0].entries[position.index]
