@@ -1,8 +1,8 @@
-"""Runs a user's protocol as a `Core`, and holds it to the contract.
+"""Runs a user's protocol (a plugin) as a `Core`, and checks that it keeps the contract of one.
 
-Its methods may yield their effects. Its messages get their numbers on the wire here, its records are stored as bytes,
-and its changes of leader are recorded from its `status`. A wrong effect is reported with the user's line. A variant
-of a built-in protocol also has that protocol's messages, records and proofs, which pass unchanged.
+The plugin's methods may yield their effects. This wrapper assigns wire tags to its messages, stores its records as
+bytes, and traces its changes of leader from its `status`. An invalid effect is reported with the user's source line.
+A variant of a built-in protocol also has that protocol's messages, records and proofs, which pass unchanged.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -25,6 +25,7 @@ from ipchain.consensus.core import (
     Observe,
     Persist,
     Receive,
+    Record,
     Send,
     SetTimer,
 )
@@ -38,10 +39,10 @@ from ipchain.trace.events import KINDS, ROUNDS_RESTART
 
 _FIRST_CODE: Final = 123
 _MOST_MESSAGES: Final = 40
-"""No built-in message has one of these numbers."""
+"""No built-in message has a wire tag in this range."""
 
 _MOST_AT_ONCE: Final = 100_000
-"""More inputs at one instant, or effects of one input, are taken for an endless loop."""
+"""More inputs at one instant, or more effects of one input, are treated as an endless loop."""
 
 _EVENTS: Final = frozenset(KINDS)
 
@@ -64,14 +65,16 @@ class DurableState(Value, frozen=True):
     height: int = 0
 
     def __post_init__(self) -> None:
-        if not all(type(one) is int and 0 <= one < 2**63 for one in (self.term, self.log_index or 0, self.height)):
+        if not all(
+            type(number) is int and 0 <= number < 2**63 for number in (self.term, self.log_index or 0, self.height)
+        ):
             raise ValueError("'term', 'log_index' and 'height' are whole numbers from 0")
-        if not all(type(one) is str and one.isprintable() for one in (self.vote, self.phase)):
+        if not all(type(text) is str and text.isprintable() for text in (self.vote, self.phase)):
             raise ValueError("'vote' and 'phase' are printable texts; write a digest with .hex()")
 
 
 def declared_state(plugin: str, value: object) -> DurableState | None:
-    """What a message or record of this plugin declares. Raises PluginError."""
+    """Return the `durable_state` that a message or record declares, or None. Raises PluginError."""
     state = call_plugin(plugin, getattr, value, "durable_state") if hasattr(type(value), "durable_state") else None
     if state is not None and not isinstance(state, DurableState):
         raise make_plugin_error(plugin, "'durable_state' is a property that gives a DurableState or None", type(value))
@@ -86,12 +89,12 @@ class PluginRecord(Struct, frozen=True, array_like=True, tag=290):
 
 
 def wire_types(plugin: Plugin) -> Mapping[type, type[Struct]]:
-    """For each of its messages, the struct of the same name that carries it under a number. Raises PluginError."""
+    """Map each message class to the struct of the same name that wraps it with a wire tag. Raises PluginError."""
     return _wire_types(_declared(plugin, "messages"))
 
 
 def record_decoders(plugin: Plugin) -> "Mapping[str, msgspec.msgpack.Decoder[Any]]":
-    """A decoder for each of its records, by name. Raises PluginError."""
+    """Build a decoder for each of the plugin's record classes, by name. Raises PluginError."""
     return {kind.__name__: msgspec.msgpack.Decoder(kind) for kind in _declared(plugin, "records")}
 
 
@@ -120,13 +123,13 @@ def _wire_types(kinds: tuple[type, ...]) -> Mapping[type, type[Struct]]:
 
 
 class _WrongEffect(Exception):
-    """Says what is wrong with an effect."""
+    """The plugin produced an invalid effect; the message says why."""
 
 
 def _method(core: object, name: str) -> Any:
-    """The core's method. PBFT keeps `receive` in a slot; in a subclass that would hide the subclass's own method."""
+    """Look up a core's method. PBFT keeps `receive` in a slot, which would hide a subclass's own method."""
     assigned = getattr(core, "__dict__", {}).get(name)
-    inherited = [vars(one)[name] for one in type(core).__mro__ if name in vars(one)] if assigned else ()
+    inherited = [vars(cls)[name] for cls in type(core).__mro__ if name in vars(cls)] if assigned else ()
     if not inherited or not isinstance(inherited[-1], MemberDescriptorType):
         return getattr(core, name)
     inherited[-1].__set__(core, assigned)  # for `super()`
@@ -148,11 +151,18 @@ class PluginCore:
         self._now, self._inputs = -1, 0
         self._committed = context.history.height
         recovered = tuple(
-            call_plugin(plugin.name, self._records[one.kind].decode, one.body) if isinstance(one, PluginRecord) else one
-            for one in context.recovered
-            if variant_of or isinstance(one, PluginRecord)
+            self._decode_record(record)
+            for record in context.recovered
+            if variant_of or isinstance(record, PluginRecord)
         )
         self._core = call_plugin(plugin.name, plugin.code(), replace(context, recovered=recovered), settings)
+
+    def _decode_record(self, record: Record) -> Record:
+        """Decode a record of the plugin. Those of a built-in protocol pass unchanged."""
+        if not isinstance(record, PluginRecord):
+            return record
+        decoded: Record = call_plugin(self._name, self._records[record.kind].decode, record.body)
+        return decoded
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Forward a start."""
@@ -169,15 +179,19 @@ class PluginCore:
         return self._handle("receive", now, sender, message) if self._package else ()
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """The fast path of a variant, unless it would keep messages from a `receive` of its own."""
-        handles = next(vars(one) for one in type(self._core).__mro__ if one is object or "receive" in vars(one))
-        if self._package is None or "fast_path" not in handles:
+        """Return a variant's fast path, unless it would bypass a `receive` that the variant overrides."""
+        class_attributes = next(
+            vars(cls) for cls in type(self._core).__mro__ if cls is object or "receive" in vars(cls)
+        )
+        if self._package is None or "fast_path" not in class_attributes:
             return fallback
-        counted = call_plugin(self._name, self._core.fast_path, lambda *_: None)
+        count_vote = call_plugin(self._name, self._core.fast_path, lambda *_: None)
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
             return (
-                fallback(now, sender, message) if call_plugin(self._name, counted, now, sender, message) is None else ()
+                fallback(now, sender, message)
+                if call_plugin(self._name, count_vote, now, sender, message) is None
+                else ()
             )
 
         return receive
@@ -192,7 +206,7 @@ class PluginCore:
 
     @property
     def state(self) -> tuple[object, ...]:
-        """What its future behaviour depends on."""
+        """The values that determine the replica's future behaviour."""
         return self._core, self._led
 
     @property
@@ -202,26 +216,29 @@ class PluginCore:
             return CoreStatus("member", 0, None, self._context.history.height)
         status = call_plugin(self._name, getattr, self._core, "status")
         if not isinstance(status, CoreStatus) or type(status.round) is not int:
-            what = "'status' is a property that gives CoreStatus(role, round, leader, committed)"
-            raise make_plugin_error(self._name, what, status)
+            problem = "'status' is a property that gives CoreStatus(role, round, leader, committed)"
+            raise make_plugin_error(self._name, problem, status)
         return status
 
     def _handle(self, method: str, now: Micros, *arguments: object) -> list[Effect]:
         handler: Callable[..., Any] = call_plugin(self._name, _method, self._core, method)
-        self._now, self._inputs = now, self._inputs + 1 if now == self._now else 1
+        self._inputs = self._inputs + 1 if now == self._now else 1
+        self._now = now
         if self._inputs > _MOST_AT_ONCE:
             raise make_plugin_error(self._name, f"no time passes between {_MOST_AT_ONCE:,} inputs", handler)
         self._committed = self._context.history.height
-        given: Iterable[object] = ()
+        returned: Iterable[object] = ()
         effects: list[Effect] = []
         try:
-            given = handler(now, *arguments) or ()
-            for effect in self._each(given):
+            returned = handler(now, *arguments) or ()
+            for effect in self._each(returned):
                 effects.append(self._checked(effect, len(effects)))
                 if isinstance(effect, Send | Broadcast):
                     effects += self._vote_in(effect.message, effects)
-        except _WrongEffect as wrong:
-            raise make_plugin_error(self._name, str(wrong), given if hasattr(given, "gi_frame") else handler) from None
+        except _WrongEffect as mistake:
+            raise make_plugin_error(
+                self._name, str(mistake), returned if hasattr(returned, "gi_frame") else handler
+            ) from None
         except (MemoryError, PluginError):
             raise
         except (Exception, SystemExit) as error:
@@ -233,19 +250,21 @@ class PluginCore:
         state = declared_state(self._name, message)
         if state is None or not state.vote:
             return ()
-        cast = Observe(VoteCast(self._context.me, state.phase, state.term, state.height, state.vote))
-        return () if cast in effects else (cast,)
+        vote_event = Observe(VoteCast(self._context.me, state.phase, state.term, state.height, state.vote))
+        return () if vote_event in effects else (vote_event,)
 
-    def _each(self, given: object) -> Iterable[object]:
-        if not isinstance(given, Iterable):
-            raise _WrongEffect(f"a method yields its effects or returns a list of them, not a {type(given).__name__}")
-        return given
+    def _each(self, returned: object) -> Iterable[object]:
+        if not isinstance(returned, Iterable):
+            raise _WrongEffect(
+                f"a method yields its effects or returns a list of them, not a {type(returned).__name__}"
+            )
+        return returned
 
     def _is_inherited(self, value: object) -> bool:
         return self._package is not None and type(value).__module__.startswith(self._package)
 
     def _checked(self, effect: object, count: int) -> Effect:
-        """The effect as the office takes it. Raises _WrongEffect."""
+        """Validate an effect, and convert it to the form that the office expects. Raises _WrongEffect."""
         if count > _MOST_AT_ONCE:
             raise _WrongEffect(f"one input has more than {_MOST_AT_ONCE:,} effects")
         match effect:
@@ -301,22 +320,28 @@ class PluginCore:
 
     def _with_leadership(self, effects: list[Effect]) -> list[Effect]:
         """Record that this office begins or ceases to lead, unless the core did so itself."""
-        status, me, led = self.status, self._context.me, self._led
+        status, me, previous_led_round = self.status, self._context.me, self._led
         effects = [*self._restart_of_rounds(status), *effects]
-        self._led = leads = status.round if status.leader == me else None
-        if leads == led or any(
-            type(one) is Observe and type(one.event) in {LeaderChosen, SteppedDown} for one in effects
+        self._led = led_round = status.round if status.leader == me else None
+        if led_round == previous_led_round or any(
+            type(effect) is Observe and type(effect.event) in {LeaderChosen, SteppedDown} for effect in effects
         ):
             return effects
-        ended = [] if led is None else [Observe(SteppedDown(me, led, "another round"))]
-        began = [] if leads is None else [Observe(LeaderChosen(me, leads))]
-        return [*ended, *effects, *began]
+        stepped_down = (
+            [] if previous_led_round is None else [Observe(SteppedDown(me, previous_led_round, "another round"))]
+        )
+        leader_chosen = [] if led_round is None else [Observe(LeaderChosen(me, led_round))]
+        return [*stepped_down, *effects, *leader_chosen]
 
     def _restart_of_rounds(self, status: CoreStatus) -> list[Effect]:
         """Record, once, that a block brought an earlier round, or the same round under another leader."""
-        (before, height), self._before = self._before or (status, 0), (status, self._context.history.height)
-        has_turned = status.round == before.round and len({status.leader, before.leader} - {None}) > 1
-        if self._rounds_restart or self._committed == height or not (has_turned or status.round < before.round):
+        previous_status, previous_height = self._before or (status, 0)
+        self._before = (status, self._context.history.height)
+
+        has_turned = status.round == previous_status.round and len({status.leader, previous_status.leader} - {None}) > 1
+        if self._rounds_restart or self._committed == previous_height:
+            return []
+        if not (has_turned or status.round < previous_status.round):
             return []
         self._rounds_restart = True
         return [Observe(RoundEntered(self._context.me, status.round, status.leader, ROUNDS_RESTART))]

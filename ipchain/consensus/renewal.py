@@ -1,4 +1,4 @@
-"""A start after the consortium file has begun an epoch (`Model.renewal_begins_epoch`).
+"""The startup check after a key renewal in the consortium file has begun an epoch (`Model.renewal_begins_epoch`).
 
 Source: our design.
 

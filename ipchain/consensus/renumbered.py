@@ -54,16 +54,16 @@ _HEIGHT_FIELDS: Final[Mapping[type[Event], str]] = {
 }
 
 
-def renumbered(event: Event, by: int) -> Event:
-    """An event of a core with its height moved. The sequence 0 of an election is no height."""
+def renumbered(event: Event, offset: int) -> Event:
+    """Return the event with its height shifted by `offset`. An election's sequence 0 is not a height, and stays."""
     name = _HEIGHT_FIELDS.get(type(event))
     if name is None or (name == "sequence" and not getattr(event, name)):
         return event
-    return with_fields(event, **{name: getattr(event, name) + by})
+    return with_fields(event, **{name: getattr(event, name) + offset})
 
 
 class RenumberedCore:
-    """The core that `make_core` builds, after the block `base`. The roster of `context` already counts from there."""
+    """Runs the core that `make_core` builds on top of block `base`. The roster of `context` counts from there too."""
 
     def __init__(self, context: CoreContext, base: Height, make_core: Callable[[CoreContext], Core]) -> None:
         self._base = base
@@ -129,9 +129,9 @@ class RenumberedVerifier(Struct, frozen=True):
         return self.keys.forged(purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
-        """Self, unless keys have changed."""
-        then = self.keys.about(height + self.base)
-        return self if then is self.keys else RenumberedVerifier(then, self.base)
+        """Return the verifier for this height of the core: this one, unless the keys have changed."""
+        keys_at_height = self.keys.about(height + self.base)
+        return self if keys_at_height is self.keys else RenumberedVerifier(keys_at_height, self.base)
 
 
 class _Signer(Struct, frozen=True):

@@ -45,8 +45,12 @@ from ipchain.trace import OfficeHalted
 
 def drop_effects_after_halt(out: list[Effect], timers: Iterable[str]) -> None:
     """Drop all effects after the `OfficeHalted` event, and cancel the timers."""
-    last = next(at for at, one in enumerate(out) if isinstance(one, Observe) and isinstance(one.event, OfficeHalted))
-    out[last + 1 :] = (CancelTimer(timer) for timer in timers)
+    halt_index = next(
+        index
+        for index, effect in enumerate(out)
+        if isinstance(effect, Observe) and isinstance(effect.event, OfficeHalted)
+    )
+    out[halt_index + 1 :] = (CancelTimer(timer) for timer in timers)
 
 
 TermT = TypeVar("TermT", int, tuple[int, int])
@@ -126,10 +130,10 @@ class SafetyKernel(Generic[TermT]):
             if term < self._term:
                 raise WouldEquivocate("safety.terms-only-grow", left=self._term, record=record)
             self._enter_term(term)
-        for one in promise.statements:
-            key = (term, one.phase, one.height)
-            if self._statements.setdefault(key, one.statement) != one.statement:
-                raise self._conflict(key, one.statement)
+        for promised in promise.statements:
+            key = (term, promised.phase, promised.height)
+            if self._statements.setdefault(key, promised.statement) != promised.statement:
+                raise self._conflict(key, promised.statement)
             self._durable.add(key)
 
     def require_durable(self, term: TermT, phase: str, height: int) -> None:
@@ -214,7 +218,7 @@ class HaltingCore:
         self._halted = True
 
     def _unless_halted(self, handler: Callable[..., Sequence[Effect]], *arguments: object) -> Sequence[Effect]:
-        """The frequent inputs repeat these lines, which saves a call."""
+        """Call the handler, unless halted. The frequent inputs inline this to save a call."""
         try:
             return NOTHING if self._halted else handler(*arguments)
         except WouldEquivocate as refusal:

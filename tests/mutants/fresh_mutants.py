@@ -89,7 +89,7 @@ HARMLESS = (
     own_edit("G22", "pbft", "messages that came before their view are handled in the reverse order of their senders",
              NormalCase.take_early, "sorted(self._early)", "sorted(self._early, reverse=True)"),
     own_edit("G23", "tendermint", "a missing value is asked of a quorum of its voters, not of a third",
-             Algorithm._body_of, "asked >= state.validators.weak", "asked >= state.validators.quorum"),
+             Algorithm._body_of, "asked_power >= state.validators.weak", "asked_power >= state.validators.quorum"),
     own_edit("G24", "hub", "the holders of a deposit are listed by their codes, not in the order of handing out",
              deposits.hand_out, "dict.fromkeys((*stored.holders, *new_holders))",
              "sorted({*stored.holders, *new_holders})"),

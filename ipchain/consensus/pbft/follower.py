@@ -116,8 +116,8 @@ class PbftFollower:
         decided = self._decided(message.sequence, message.view, message.digest, signers)
         effects = () if decided is None else self._learner.receive(now, sender, decided)
         if effects:
-            self._bodies = {sequence: held for sequence, held in self._bodies.items() if sequence > height}
-            self._votes = {sequence: held for sequence, held in self._votes.items() if sequence > height}
+            self._bodies = {sequence: batches for sequence, batches in self._bodies.items() if sequence > height}
+            self._votes = {sequence: votes for sequence, votes in self._votes.items() if sequence > height}
             return self._shown(effects)
         if self._fetch_soon:
             return NOTHING
@@ -131,12 +131,12 @@ class PbftFollower:
             out: list[Effect] = []
             self._reads.ask_again(None, out)
             return out
-        lacks = self._heard_of > self._seat.history.height
-        if timer == ASK and self._fetch_soon and not lacks:
+        lacks_decisions = self._heard_of > self._seat.history.height
+        if timer == ASK and self._fetch_soon and not lacks_decisions:
             self._fetch_soon = False
             return (SetTimer(ASK, ASK_AGAIN_US),)
         effects = self._shown(self._learner.timeout(now, timer))
-        return [*effects, SetTimer(ASK, self._answer_wait_us)] if lacks else effects
+        return [*effects, SetTimer(ASK, self._answer_wait_us)] if lacks_decisions else effects
 
     @property
     def status(self) -> CoreStatus:
@@ -145,32 +145,36 @@ class PbftFollower:
 
     def _shown(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Add a quorum event to each decision, since this office may see it first, and complete waiting reads."""
-        shown: list[Effect] = []
-        reached = self._seat.history.height
+        all_effects: list[Effect] = []
+        reached_height = self._seat.history.height
         for effect in effects:
             if isinstance(effect, Commit) and isinstance(effect.proof, CommitCertificate):
                 proof = effect.proof
                 quorum = QuorumReached(self._seat.me, proof.view, effect.height, proof.digest.hex(), proof.signers)
-                shown.append(Observe(quorum))
-                reached = effect.height
-            shown.append(effect)
-        if self._reads.questions and reached != self._seat.roster.until(self._began):
-            self._reads.settle(reached, shown)
-        return shown
+                all_effects.append(Observe(quorum))
+                reached_height = effect.height
+            all_effects.append(effect)
+        if self._reads.questions and reached_height != self._seat.roster.until(self._began):
+            self._reads.settle(reached_height, all_effects)
+        return all_effects
 
     def _signers(
         self, sequence: Height, view: int, digest: Digest, members: Sequence[OfficeId]
     ) -> tuple[OfficeId, ...]:
-        """The senders of matching COMMITs, not yet verified."""
+        """Return the senders of matching COMMITs, not yet verified."""
         votes = self._votes.get(sequence, {})
-        return tuple(one for one in members if one in votes and (votes[one].view, votes[one].digest) == (view, digest))
+        return tuple(
+            member
+            for member in members
+            if member in votes and (votes[member].view, votes[member].digest) == (view, digest)
+        )
 
     def _decided(self, sequence: Height, view: int, digest: Digest, signers: tuple[OfficeId, ...]) -> Decided | None:
-        """The decision of these signers, if its body has arrived."""
+        """Build the decision of these signers. Return None if its body has not arrived."""
         members = self._seat.roster.at(self._seat.history.height)
         for batch in self._bodies.get(sequence, {}).values():
             # Only a batch with a valid proposer and time can be hashed.
             if batch.proposer in members and 0 <= batch.proposed_at <= 2**53 and batch.digest == digest:
-                signatures = tuple(self._votes[sequence][one].signature for one in signers)
+                signatures = tuple(self._votes[sequence][signer].signature for signer in signers)
                 return Decided(sequence, batch, CommitCertificate(view, sequence, digest, signers, signatures))
         return None

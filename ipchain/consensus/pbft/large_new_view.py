@@ -43,22 +43,22 @@ class LargeNewView:
         if message.view > LARGEST or any(len(digest) != 32 for digest in message.view_changes):
             replica.refuse(sender, message, refusals.MALFORMED, out)
             return
-        named = set(message.view_changes)
-        if len(named) != len(message.view_changes):
+        listed_digests = set(message.view_changes)
+        if len(listed_digests) != len(message.view_changes):
             replica.refuse(sender, message, refusals.REPEATED_MEMBER, out)
             return
-        if not replica.committee.quorum <= len(named) <= replica.committee.size:
+        if not replica.committee.quorum <= len(listed_digests) <= replica.committee.size:
             replica.refuse(sender, message, refusals.TOO_FEW_VIEW_CHANGES, out)
             return
-        before, found = self._found.get(sender, (None, {}))
-        if before != message:
-            found = {}
-        for held in self._changer.held_for(message.view):
-            digest = digest_of(held)
-            if digest in named:
-                found[digest] = held
-        self._found[sender] = message, found
-        missing = tuple(digest for digest in message.view_changes if digest not in found)
+        previous_brief, collected = self._found.get(sender, (None, {}))
+        if previous_brief != message:
+            collected = {}
+        for view_change in self._changer.held_for(message.view):
+            digest = digest_of(view_change)
+            if digest in listed_digests:
+                collected[digest] = view_change
+        self._found[sender] = message, collected
+        missing = tuple(digest for digest in message.view_changes if digest not in collected)
         if missing:
             out.append(Send(sender, ViewChangesWanted(message.view, missing)))
         else:
@@ -66,36 +66,38 @@ class LargeNewView:
 
     def on_wanted(self, now: Micros, sender: OfficeId, message: ViewChangesWanted, out: list[Effect]) -> None:
         """Send the requested VIEW-CHANGEs of the current NEW-VIEW."""
-        shown = self._replica.new_view
-        if shown is None or shown.view != message.view:
+        new_view = self._replica.new_view
+        if new_view is None or new_view.view != message.view:
             return
         wanted = set(message.digests)
-        out.extend(Send(sender, ViewChangeGiven(one)) for one in shown.view_changes if digest_of(one) in wanted)
+        out.extend(
+            Send(sender, ViewChangeGiven(change)) for change in new_view.view_changes if digest_of(change) in wanted
+        )
 
     def on_given(self, now: Micros, sender: OfficeId, message: ViewChangeGiven, out: list[Effect]) -> None:
         """Handle a requested VIEW-CHANGE. It is signed by its author, so any peer may send it."""
-        replica, given = self._replica, message.view_change
-        brief, found = self._found.get(sender, (None, {}))
+        replica, view_change = self._replica, message.view_change
+        brief, collected = self._found.get(sender, (None, {}))
         if brief is None:
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return
         # Validate before hashing.
-        if view_change_refusal(given, replica.committee, replica.settings, replica.certificates):
+        if view_change_refusal(view_change, replica.committee, replica.settings, replica.certificates):
             replica.refuse(sender, message, refusals.BAD_VIEW_CHANGE, out)
             return
-        digest = digest_of(given)
+        digest = digest_of(view_change)
         if digest not in brief.view_changes:
             replica.refuse(sender, message, refusals.NOT_WANTED, out)
             return
-        found[digest] = given
-        if len(found) == len(brief.view_changes):
+        collected[digest] = view_change
+        if len(collected) == len(brief.view_changes):
             self._reassemble(now, sender, out)
 
     def _reassemble(self, now: Micros, sender: OfficeId, out: list[Effect]) -> None:
-        brief, found = self._found.pop(sender)
-        view_changes = tuple(found[digest] for digest in brief.view_changes)
-        whole = NewView(brief.view, view_changes, brief.carried, brief.signature)
-        self._changer.on_new_view(now, sender, whole, out)
+        brief, collected = self._found.pop(sender)
+        view_changes = tuple(collected[digest] for digest in brief.view_changes)
+        new_view = NewView(brief.view, view_changes, brief.carried, brief.signature)
+        self._changer.on_new_view(now, sender, new_view, out)
         if self._replica.is_past(brief.view):
             # The view has started, so drop partial messages for it and for earlier views.
-            self._found = {member: held for member, held in self._found.items() if held[0].view > brief.view}
+            self._found = {member: partial for member, partial in self._found.items() if partial[0].view > brief.view}

@@ -193,14 +193,14 @@ class PbftMember:
         replica = self._replica
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
         replica.progress_at = replica.entered_at = now
-        again = bool(replica.seat.recovered) or replica.executed > 0
+        is_restart = bool(replica.seat.recovered) or replica.executed > 0
         if replica.active:
-            self._show_view("restart" if again else "start", out)
+            self._show_view("restart" if is_restart else "start", out)
             self._new_view_contents.vote_again(out)
         else:
             self._changer.remember_own()
             self._changer.resend(now, out)
-        if again:
+        if is_restart:
             self._execution.announce_again(out)
             self._catch_up.ask(now, out)
         return self._settled(now, out)
@@ -255,8 +255,8 @@ class PbftMember:
         """The highest sequence that may have been decided with this office's COMMIT."""
         replica = self._replica
         # A new view carries over all earlier decisions; between views they are not known yet.
-        open_ = replica.highest_accepted if replica.active else max(replica.prepared, default=0)
-        return max(replica.executed, replica.low, open_)
+        highest_open = replica.highest_accepted if replica.active else max(replica.prepared, default=0)
+        return max(replica.executed, replica.low, highest_open)
 
     def _on_read_request(self, now: Micros, sender: OfficeId, message: ReadRequest, out: list[Effect]) -> None:
         if not 0 <= message.number <= LARGEST:
@@ -294,7 +294,7 @@ class PbftMember:
 
     @property
     def base(self) -> CheckpointCertificate | None:
-        """The newest stable checkpoint this office has executed."""
+        """The newest stable checkpoint, or None if this office has not executed up to it."""
         stable = self._replica.stable
         return stable if stable.sequence <= self._replica.executed else None
 
@@ -315,9 +315,9 @@ class PbftMember:
         self._reads.begin_epoch(self._may_be_final, out)
         return self._settled(now, out)
 
-    def _show_view(self, why: str, out: list[Effect]) -> None:
+    def _show_view(self, reason: str, out: list[Effect]) -> None:
         replica = self._replica
-        out.append(Observe(RoundEntered(replica.me, replica.view, replica.primary, why)))
+        out.append(Observe(RoundEntered(replica.me, replica.view, replica.primary, reason)))
         if replica.leads:
             out.append(Observe(LeaderChosen(replica.me, replica.view)))
 
@@ -334,8 +334,8 @@ class PbftMember:
         replica = self._replica
         while not replica.halted:
             if replica.leave_why:
-                why, replica.leave_why = replica.leave_why, ""
-                self._changer.leave(now, replica.view + 1, why, out)
+                reason, replica.leave_why = replica.leave_why, ""
+                self._changer.leave(now, replica.view + 1, reason, out)
             if self._changer.has_news:
                 self._changer.advance(now, out)
             if replica.view_changed:

@@ -21,9 +21,9 @@ MOST_BYTES: Final = 240_000
 
 
 def largest_checkpoint_interval(members: int) -> int:
-    """The largest K with which everything between the watermarks fits one VIEW-CHANGE; 1 or more.
+    """Return the largest checkpoint interval K for which a full window fits one VIEW-CHANGE; at least 1.
 
-    A certificate is a name and a signature (70 bytes) for each member of a quorum, and eight values (100 bytes) more.
+    A certificate has a name and a signature (70 bytes) per member of a quorum, plus eight values (100 bytes).
     """
     quorum = byzantine_quorum(members)
     certificates = min(MOST_VALUES // (2 * quorum + 8), MOST_BYTES // (70 * quorum + 100))
@@ -34,14 +34,14 @@ def abbreviate_if_large(message: ViewChange | NewView) -> ViewChange | NewView |
     """Return the message, abbreviated if it is a NEW-VIEW that exceeds a frame."""
     if isinstance(message, ViewChange) or signatures_in(message) <= MOST_SIGNATURES:
         return message
-    names = tuple(digest_of(view_change) for view_change in message.view_changes)
-    return NewViewInBrief(message.view, names, message.carried, message.signature)
+    digests = tuple(digest_of(view_change) for view_change in message.view_changes)
+    return NewViewInBrief(message.view, digests, message.carried, message.signature)
 
 
 def signatures_in(message: NewView) -> int:
-    """How many signatures a NEW-VIEW carries: nearly all of its size."""
-    proposed = len(message.carried) + 1
-    return proposed + sum(
-        1 + len(one.stable.signers) + sum(1 + len(proof.signers) for proof in one.prepared)
-        for one in message.view_changes
+    """Count the signatures in a NEW-VIEW, which make up nearly all of its size."""
+    primary_signatures = len(message.carried) + 1
+    return primary_signatures + sum(
+        1 + len(view_change.stable.signers) + sum(1 + len(proof.signers) for proof in view_change.prepared)
+        for view_change in message.view_changes
     )

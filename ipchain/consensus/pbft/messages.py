@@ -76,7 +76,7 @@ class Checkpoint(Struct, frozen=True, array_like=True, gc=False, tag=43):
 
 
 class PreparedCertificate(Struct, frozen=True, array_like=True, gc=False, tag=60):
-    """The primary's PRE-PREPARE signature and the PREPARE signatures of a quorum less one."""
+    """The primary's PRE-PREPARE signature, and the PREPARE signatures of a quorum minus one."""
 
     view: Count
     sequence: Count
@@ -109,7 +109,7 @@ class CheckpointCertificate(Struct, frozen=True, array_like=True, gc=False, tag=
 
 
 class ViewChange(Struct, frozen=True, array_like=True, gc=False, tag=44):
-    """`office` gives up every view below `view`, and shows its stable checkpoint (C) and what it prepared (P)."""
+    """`office` abandons every view below `view`, and reports its stable checkpoint (C) and prepared requests (P)."""
 
     view: Count
     office: OfficeId
@@ -127,7 +127,7 @@ class Carried(Struct, frozen=True, array_like=True, gc=False, tag=63):
 
 
 class NewView(Struct, frozen=True, array_like=True, gc=False, tag=45):
-    """The new primary's proof that the view may start: a quorum of VIEW-CHANGEs (V) and what follows (O)."""
+    """The new primary's proof that the view may start: a quorum of VIEW-CHANGEs (V) and the carried proposals (O)."""
 
     view: Count
     view_changes: Annotated[tuple[ViewChange, ...], Meta(max_length=MOST_MEMBERS)]
@@ -188,7 +188,7 @@ class Decided(Struct, frozen=True, array_like=True, gc=False, tag=48):
 
 
 class BatchWanted(Struct, frozen=True, array_like=True, gc=False, tag=49):
-    """The sender holds this digest for the sequence and lacks the body."""
+    """Requests the batch with this sequence and digest."""
 
     sequence: Count
     digest: DigestField

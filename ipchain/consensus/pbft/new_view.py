@@ -21,11 +21,11 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 
 RESENT_AT_ONCE: Final = 32
-"""Slots whose votes are sent again in one answer."""
+"""The maximum number of slots whose votes are retransmitted in one response."""
 
 
 class NewViewContents:
-    """Carried proposals, missing bodies, and votes sent again."""
+    """Adopts carried proposals, fetches their missing bodies, and retransmits votes."""
 
     __slots__ = ("_asked", "_replica", "_voting")
 
@@ -87,7 +87,7 @@ class NewViewContents:
             self.take_body(slot, sender, message, message.batch, out)
 
     def take_body(self, slot: Slot, sender: OfficeId, message: Message, batch: Batch, out: list[Effect]) -> None:
-        """Complete a carried proposal. The digest leaves signatures of entries out, so they are checked too."""
+        """Attach the body to a carried proposal. The digest omits the entries' signatures, so check those too."""
         replica = self._replica
         if slot.digest is None or not is_body_of(batch, slot.digest, replica.committee):
             replica.refuse(sender, message, refusals.WRONG_DIGEST, out)
@@ -104,7 +104,7 @@ class NewViewContents:
     # ---- sending again --------------------------------------------------------------------------
 
     def resend_to(self, member: OfficeId, above: int, out: list[Effect]) -> None:
-        """Send this office's own messages for unexecuted slots above a sequence again."""
+        """Retransmit this office's own messages for the unexecuted slots above a sequence."""
         replica = self._replica
         lowest = max(above, replica.executed)
         slots = replica.slots.by_sequence
@@ -115,11 +115,11 @@ class NewViewContents:
         replica = self._replica
         if slot.digest is None:
             return []
-        own: list[Message] = []
+        messages: list[Message] = []
         if replica.leads and slot.batch is not None:
-            own.append(PrePrepare(replica.view, slot.sequence, slot.digest, slot.pre_prepare, slot.batch))
-        own.extend(vote for vote in (slot.prepares[replica.my_seat], slot.commits[replica.my_seat]) if vote)
-        return own
+            messages.append(PrePrepare(replica.view, slot.sequence, slot.digest, slot.pre_prepare, slot.batch))
+        messages.extend(vote for vote in (slot.prepares[replica.my_seat], slot.commits[replica.my_seat]) if vote)
+        return messages
 
     def vote_again(self, out: list[Effect]) -> None:
         """After a restart, resend all messages for unexecuted slots: the crash may have preceded their sending."""

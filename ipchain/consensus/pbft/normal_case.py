@@ -23,7 +23,7 @@ from ipchain.consensus.pbft.voting import Voting
 from ipchain.names import Micros, OfficeId
 
 EARLY_PER_MEMBER: Final = 64
-"""Messages of the next view kept for one member until that view starts here."""
+"""The maximum number of messages buffered per member until the next view starts here."""
 
 EarlyMessage = PrePrepare | Prepare | CommitVote
 
@@ -78,7 +78,7 @@ class NormalCase:
     # ---- messages -------------------------------------------------------------------------------
 
     def on_pre_prepare(self, now: Micros, sender: OfficeId, message: PrePrepare, out: list[Effect]) -> None:
-        """PRE-PREPARE, section 4.2: accept, make durable, answer with PREPARE."""
+        """Accept a valid PRE-PREPARE, persist it, and answer with a PREPARE (section 4.2)."""
         replica = self._replica
         slot = self._slot_of(sender, message, out)
         if slot is None:
@@ -133,7 +133,7 @@ class NormalCase:
             self._voting.advance(slot, out)
 
     def _slot_of(self, sender: OfficeId, message: EarlyMessage, out: list[Effect]) -> Slot | None:
-        """The slot of the message; None if it is late (ignored), early (buffered) or rejected."""
+        """Return the message's slot; None if the message is late (ignored), early (buffered) or rejected."""
         replica = self._replica
         view, sequence = message.view, message.sequence
         slots = replica.slots
@@ -183,24 +183,26 @@ class NormalCase:
         replica = self._replica
         if replica.active:
             replica.wants_help = True  # others may be in that view already
-        held = self._early.setdefault(sender, [])
+        buffered = self._early.setdefault(sender, [])
         next_view = replica.view + 1 if replica.active else replica.view
-        if message.view not in {next_view, self._next_epoch} or len(held) >= EARLY_PER_MEMBER:
+        if message.view not in {next_view, self._next_epoch} or len(buffered) >= EARLY_PER_MEMBER:
             replica.refuse(sender, message, refusals.VIEW_AHEAD, out)
         else:
-            held.append(message)
+            buffered.append(message)
 
     def take_early(self, view: int) -> list[tuple[OfficeId, EarlyMessage]]:
         """Return the buffered messages of the new view, sorted by sender, and drop older ones."""
-        kept = [
+        ready = [
             (sender, message)
             for sender in sorted(self._early)
             for message in self._early[sender]
             if message.view == view
         ]
-        later = {sender: [one for one in held if one.view > view] for sender, held in self._early.items()}
-        self._early = {sender: held for sender, held in later.items() if held}
-        return kept
+        later_messages = {
+            sender: [message for message in buffered if message.view > view] for sender, buffered in self._early.items()
+        }
+        self._early = {sender: buffered for sender, buffered in later_messages.items() if buffered}
+        return ready
 
     @property
     def _next_epoch(self) -> int:

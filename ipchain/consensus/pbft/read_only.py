@@ -23,7 +23,7 @@ READ: Final = "read"
 
 
 class OpenRead:
-    """An open read, with the sequence that each member reported."""
+    """An open read. `places` maps each member to the sequence that it reported."""
 
     __slots__ = ("places", "reference")
 
@@ -33,54 +33,54 @@ class OpenRead:
 
 
 class ReadOnlyRequests:
-    """The open reads of one office, across epochs."""
+    """The open reads of one office, across epochs. `questions` maps each read's number to its state."""
 
     __slots__ = ("_again_us", "_newest", "_seat", "questions")
 
-    def __init__(self, seat: CoreContext, again_us: Micros) -> None:
+    def __init__(self, seat: CoreContext, retry_us: Micros) -> None:
         self._seat = seat
-        self._again_us = again_us
+        self._again_us = retry_us
         self._newest = -1
         self.questions: dict[int, OpenRead] = {}
 
-    def ask(self, now: Micros, reference: str, own: Height | None, out: list[Effect]) -> None:
-        """Start a read, once per reference. `own` is this office's answer; None if it is not a member."""
-        if any(question.reference == reference for question in self.questions.values()):
+    def ask(self, now: Micros, reference: str, own_sequence: Height | None, out: list[Effect]) -> None:
+        """Start a read, once per reference. `own_sequence` is this office's answer; None if it is not a member."""
+        if any(read.reference == reference for read in self.questions.values()):
             return
         # Number reads by the time, so that a reply from before a restart cannot match.
         self._newest = max(now, self._newest + 1)
-        question = self.questions[self._newest] = OpenRead(reference)
-        if own is not None:
-            question.places[self._seat.me] = own
+        read = self.questions[self._newest] = OpenRead(reference)
+        if own_sequence is not None:
+            read.places[self._seat.me] = own_sequence
         out.extend((Broadcast(ReadRequest(self._newest)), SetTimer(READ, self._again_us)))
 
-    def ask_again(self, own: Height | None, out: list[Effect]) -> None:
+    def ask_again(self, own_sequence: Height | None, out: list[Effect]) -> None:
         """Repeat the requests: messages get lost, and a sequence of a failed view may never be reached."""
         if not self.questions:
             return
-        for number, question in self.questions.items():
-            if own is not None:
-                question.places[self._seat.me] = own
+        for number, read in self.questions.items():
+            if own_sequence is not None:
+                read.places[self._seat.me] = own_sequence
             out.append(Broadcast(ReadRequest(number)))
         out.append(SetTimer(READ, self._again_us))
 
-    def begin_epoch(self, own: Height | None, out: list[Effect]) -> None:
+    def begin_epoch(self, own_sequence: Height | None, out: list[Effect]) -> None:
         """Discard the answers of the previous epoch's members."""
-        for question in self.questions.values():
-            question.places.clear()
-        self.ask_again(own, out)
+        for read in self.questions.values():
+            read.places.clear()
+        self.ask_again(own_sequence, out)
 
     def on_reply(self, sender: OfficeId, message: ReadReply) -> None:
         """Record a member's answer."""
-        question = self.questions.get(message.number)
-        if question is not None:
-            question.places[sender] = message.sequence
+        read = self.questions.get(message.number)
+        if read is not None:
+            read.places[sender] = message.sequence
 
     def settle(self, reached: Height, out: list[Effect]) -> None:
         """Complete the reads that a ledger of this height satisfies."""
         members = self._seat.roster.at(self._seat.history.height)
         quorum = byzantine_quorum(len(members))
-        for number, question in list(self.questions.items()):
-            if sum(place <= reached and office in members for office, place in question.places.items()) >= quorum:
+        for number, read in list(self.questions.items()):
+            if sum(sequence <= reached and office in members for office, sequence in read.places.items()) >= quorum:
                 del self.questions[number]
-                out.append(Observe(CopyConfirmed(self._seat.me, question.reference, reached)))
+                out.append(Observe(CopyConfirmed(self._seat.me, read.reference, reached)))

@@ -51,13 +51,13 @@ class Prepared(Struct, frozen=True, array_like=True, gc=False, tag=142):
 
 
 class ViewLeft(Struct, frozen=True, array_like=True, gc=False, tag=143):
-    """Own VIEW-CHANGE, with P and C; the view in it is not active yet."""
+    """This office's VIEW-CHANGE, with its prepared requests (P) and checkpoint (C). The view is not active yet."""
 
     view_change: ViewChange
 
 
 class ViewEntered(Struct, frozen=True, array_like=True, gc=False, tag=144):
-    """The NEW-VIEW, with V and O; its view is active."""
+    """The NEW-VIEW, with its VIEW-CHANGEs (V) and carried proposals (O). Its view is active."""
 
     new_view: NewView
 
@@ -87,14 +87,14 @@ def promise_of(record: Record) -> Promise[int] | None:
         statement = view_change_statement(change.view, change.office, content)
         return Promise(change.view, (Statement(VIEW_CHANGE, WHOLE_TERM, statement),))
     if type(record) is ViewEntered:
-        entered = record.new_view
-        agreed = (_agreed(entered.view, item.sequence, item.digest) for item in entered.carried)
-        return Promise(entered.view, tuple(answer for answers in agreed for answer in answers))
+        new_view = record.new_view
+        per_proposal = (_agreed(new_view.view, carried.sequence, carried.digest) for carried in new_view.carried)
+        return Promise(new_view.view, tuple(statement for statements in per_proposal for statement in statements))
     return None
 
 
 def _agreed(view: int, sequence: int, digest: Digest) -> tuple[Statement, ...]:
-    """Accepting or making a proposal fixes both the PRE-PREPARE and the PREPARE for its sequence."""
+    """Return the PRE-PREPARE and PREPARE statements that accepting or making a proposal fixes for its sequence."""
     return (
         Statement(PRE_PREPARE, sequence, vote_statement(PRE_PREPARE, view, sequence, digest)),
         Statement(PREPARE, sequence, vote_statement(PREPARE, view, sequence, digest)),

@@ -50,7 +50,7 @@ def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificat
             replica.move_to(record.new_view.view, active=True)
             replica.view_change, replica.new_view = None, record.new_view
             replica.given_up.clear()
-            accepted = {item.sequence: (item.digest, item.signature) for item in record.new_view.carried}
+            accepted = {carried.sequence: (carried.digest, carried.signature) for carried in record.new_view.carried}
         elif isinstance(record, StableKept):
             if record.certificate.sequence <= replica.low:
                 continue
@@ -66,12 +66,12 @@ def recover(replica: Replica, records: Sequence[Record]) -> CheckpointCertificat
             proof = replica.prepared.get(sequence)
             replica.bodies.keep(sequence, batch, proof.digest if proof else None)
     if replica.active:
-        _reopen(replica, {sequence: held for sequence, held in accepted.items() if sequence > low})
+        _reopen(replica, {sequence: signed_digest for sequence, signed_digest in accepted.items() if sequence > low})
     return base
 
 
 def _reopen(replica: Replica, accepted: dict[int, tuple[Digest, Signature]]) -> None:
-    """Put back what was accepted, and what of it was prepared, in the current view."""
+    """Restore the current view's slots from the accepted proposals and their prepared certificates."""
     replica.slots.open(replica.view, replica.committee.primary_seat(replica.view))
     for sequence, (digest, signature) in sorted(accepted.items()):
         slot = replica.slots.ensure(sequence)

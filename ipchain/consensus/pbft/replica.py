@@ -153,14 +153,14 @@ class Replica:
         A lagging office asks repeatedly, and these messages are large. Answering every request would saturate a slow
         link and make every later view fail.
         """
-        before = self.shown.get(to)
-        if before is None:
+        last_sent = self.shown.get(to)
+        if last_sent is None:
             repeats = 0
         else:
-            at, times = before
-            if now - at < resend_wait_us(times, self.changes_since_progress, self.settings):
+            sent_at, earlier_repeats = last_sent
+            if now - sent_at < resend_wait_us(earlier_repeats, self.changes_since_progress, self.settings):
                 return
-            repeats = times + 1
+            repeats = earlier_repeats + 1
         self.shown[to] = (now, repeats)
         out.append(Send(to, abbreviate_if_large(message)))
 

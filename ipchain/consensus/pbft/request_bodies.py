@@ -1,7 +1,7 @@
-"""The batches that digests stand for, kept until a stable checkpoint covers them.
+"""Stores request bodies (batches) by digest until a stable checkpoint covers them.
 
-View changes carry digests only (PBFT paper, section 4.4, footnote on bodies sent apart). A body that was
-accepted once may be wanted again in a later view, also by others, so it is kept beside later ones.
+View changes carry digests only (PBFT paper, section 4.4, footnote on bodies sent separately). This replica or a peer
+may need an accepted body again in a later view, so it is stored alongside later ones.
 Bounded: at most `MOST_PER_SEQUENCE` bodies for each sequence of the window.
 """
 
@@ -16,7 +16,7 @@ MOST_PER_SEQUENCE: Final = 4
 
 
 def null_request(primary: OfficeId) -> Batch:
-    """The empty batch with which a new primary fills a gap (section 4.4).
+    """Return the empty batch with which a new primary fills a gap (section 4.4).
 
     It has no timestamp, so that all replicas compute the same bytes.
     """
@@ -24,7 +24,7 @@ def null_request(primary: OfficeId) -> Batch:
 
 
 class RequestBodies:
-    """Bodies by sequence and digest; null requests and what the ledger holds are always at hand."""
+    """Bodies by sequence and digest. Null requests and the ledger's batches are always available."""
 
     __slots__ = ("_by_sequence", "_history", "_null_requests")
 
@@ -37,18 +37,18 @@ class RequestBodies:
             self._null_requests[batch.digest] = batch
 
     def keep(self, sequence: int, batch: Batch, prepared: Digest | None) -> None:
-        """Keep a body. The oldest goes when there are too many, but never the one prepared here."""
-        held = self._by_sequence.get(sequence)
-        if held is None:
+        """Store a body. If there are too many, evict the oldest one that does not have the `prepared` digest."""
+        bodies = self._by_sequence.get(sequence)
+        if bodies is None:
             self._by_sequence[sequence] = {batch.digest: batch}
             return
-        held[batch.digest] = batch
-        if len(held) > MOST_PER_SEQUENCE:
-            oldest = next(digest for digest in held if digest not in {prepared, batch.digest})
-            del held[oldest]
+        bodies[batch.digest] = batch
+        if len(bodies) > MOST_PER_SEQUENCE:
+            oldest = next(digest for digest in bodies if digest not in {prepared, batch.digest})
+            del bodies[oldest]
 
     def find(self, sequence: int, digest: Digest) -> Batch | None:
-        """The body of this digest; None when this office does not hold it."""
+        """Return the body with this digest, or None if this office does not have it."""
         batch = self._by_sequence.get(sequence, {}).get(digest) or self._null_requests.get(digest)
         if batch is None and 1 <= sequence <= self._history.height:
             decided, _ = self._history.decision(sequence)
@@ -57,9 +57,9 @@ class RequestBodies:
         return batch
 
     def drop_up_to(self, low: int) -> None:
-        """Forget what a stable checkpoint covers; the ledger has it."""
+        """Drop the bodies that a stable checkpoint covers; the ledger has them."""
         for sequence in [sequence for sequence in self._by_sequence if sequence <= low]:
             del self._by_sequence[sequence]
 
     def __len__(self) -> int:
-        return sum(len(held) for held in self._by_sequence.values())
+        return sum(len(bodies) for bodies in self._by_sequence.values())

@@ -12,18 +12,19 @@ from ipchain.names import SECOND, Micros, OfficeId
 
 @dataclass(frozen=True, slots=True)
 class PbftSettings:
-    """Every replica of a consortium must be given the same settings.
+    """PBFT's settings, which must be the same at every replica of a consortium.
 
-    `view_change_timeout_us` is how long a replica waits for progress before it leaves a view (section 4.4); it
-    doubles with every view that fails, up to `view_change_timeout_cap_us` (section 4.5.2).
-    `block_interval_us` is the minimum time between two proposals of one primary, 0 for none; `block_size` the
-    most entries in one proposal. `checkpoint_interval` is K of section 4.3, in sequences; the window is 2K.
-    `status_interval_us` is the mean time between two STATUS messages. `first_leader` is the primary of view 0;
-    None means the first seat.
-    `request_age_limit_us` is how long an entry may wait in one view although others are served: then its primary is
-    left as one that censors, or is too slow, but never sooner than a silent one. With `rotate_after` the primary
-    changes whenever the height is a multiple of it, so that none can do harm for long (SmartBFT, 2021); None means only
-    when it fails.
+    - `view_change_timeout_us`: how long a replica waits for progress before it leaves a view (section 4.4). It doubles
+      with every failed view, up to `view_change_timeout_cap_us` (section 4.5.2).
+    - `block_interval_us`: the minimum time between two proposals of one primary; 0 for none.
+    - `block_size`: the maximum number of entries in one proposal.
+    - `checkpoint_interval`: K of section 4.3, in sequences. The window is 2K.
+    - `status_interval_us`: the mean time between two STATUS messages.
+    - `first_leader`: the primary of view 0. None means the first member.
+    - `request_age_limit_us`: how long an entry may wait in one view while others are executed. The primary then counts
+      as censoring or too slow and is replaced, but never sooner than a silent one.
+    - `rotate_after`: the primary changes whenever the height is a multiple of this, so that none can do harm for long
+      (SmartBFT, 2021). With None it changes only when it fails.
     """
 
     view_change_timeout_us: Micros = 4 * SECOND
@@ -63,7 +64,7 @@ GO_ON: Final = "go-on"
 
 
 def view_change_wait_us(changes_since_progress: int, settings: PbftSettings) -> Micros:
-    """How long a replica waits before it gives a view up: T, and for every view that failed twice as long.
+    """Return how long a replica waits before it abandons a view: the timeout T, doubled for every failed view.
 
     `changes_since_progress` counts the view changes since a request was last executed; the first of them still
     waits T. The result lies between the timeout and its cap. Source: section 4.5.2.
@@ -73,7 +74,7 @@ def view_change_wait_us(changes_since_progress: int, settings: PbftSettings) -> 
 
 
 def resend_wait_us(repeats: int, changes_since_progress: int, settings: PbftSettings) -> Micros:
-    """The pause before a VIEW-CHANGE or NEW-VIEW is resent, after this many repeats.
+    """Return the pause before a VIEW-CHANGE or NEW-VIEW is resent, after this many repeats.
 
     It starts at half the view's timeout and doubles up to half the cap. These messages are large, so without backoff
     the copies could saturate a slow link.
@@ -83,5 +84,5 @@ def resend_wait_us(repeats: int, changes_since_progress: int, settings: PbftSett
 
 
 def catch_up_wait_us(settings: PbftSettings) -> Micros:
-    """The timeout of a catch-up request, and the minimum pause between two requests for help."""
+    """Return the timeout of a catch-up request, which is also the minimum pause between two requests for help."""
     return settings.status_interval_us // 5

@@ -1,13 +1,13 @@
 """The log between the watermarks: one slot for each sequence, and the votes counted in it.
 
-Counting a vote is the hottest path of the protocol: of the 2(n - 1) votes a replica gets for one decision all
-but two change nothing. So a vote is stored by seat and counted once, and a quorum is looked at only when the
-counter reaches it; signatures are checked then, all over one statement.
+Counting votes is the protocol's hot path: of the 2(n - 1) votes that a replica receives per decision, only two complete
+a quorum. So a vote is stored by seat (the member's index) and counted once. Signatures are verified together, over one
+statement, only when the counter reaches a quorum.
 
 Source: PBFT paper, section 4.2. The first vote of a member counts; a different second one is evidence.
-Bounded: at most 2K slots (`ensure` is asked for sequences inside the window only), two votes a member in each.
+Bounded: at most 2K slots (`ensure` is called only for sequences inside the window), each with two votes per member.
 
-Not here: what a quorum leads to (`normal_case`).
+Not here: the effects of a quorum (`normal_case`).
 """
 
 from collections.abc import Sequence
@@ -25,7 +25,7 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId, Signature
 
 CLOSED: Final = -1
-"""The view of a log that counts nothing, because its replica is between two views."""
+"""The view of a log that counts no votes, because its replica is between two views."""
 
 NO_SEATS: Final[frozenset[int]] = frozenset()
 
@@ -35,12 +35,12 @@ VoteT = TypeVar("VoteT", Prepare, CommitVote)
 
 
 class Slot:
-    """What a replica knows of one sequence in one view.
+    """A replica's state for one sequence in one view.
 
-    `digest` is what it accepted, None before, and `name` the same in hexadecimal; `batch` the body, which for a
-    carried proposal may come later.
-    `prepares` and `commits` hold the first vote of every seat, whatever its digest; the counts are of votes for
-    `digest` only. `checked_*` are seats whose signatures need no second look, after some were wrong (see `tally`).
+    - `digest`: that of the accepted proposal, or None. `name` is the same in hexadecimal.
+    - `batch`: the body, which may arrive later for a carried proposal.
+    - `prepares`, `commits`: the first vote of every seat, for any digest. The counts include only votes for `digest`.
+    - `checked_prepares`, `checked_commits`: seats already verified by a `tally` that found invalid signatures.
     """
 
     __slots__ = (
@@ -77,12 +77,12 @@ class Slot:
         self.decided: CommitCertificate | None = None
 
     def accept(self, now: Micros, digest: Digest, signature: Signature) -> None:
-        """Take the primary's proposal, and count the votes for it that came before it."""
+        """Accept the primary's proposal, and count the votes for it that arrived earlier."""
         self.accepted_at = now
         self.digest = digest
         self.name = hexadecimal(digest)
         self.pre_prepare = signature
-        # Votes rarely come before what they are about: ask for any first.
+        # Votes rarely arrive before their proposal, so first check whether there are any.
         if any(self.prepares):
             self.prepare_count = sum(vote is not None and vote.digest == digest for vote in self.prepares)
         if any(self.commits):
@@ -109,24 +109,24 @@ class Slots:
         self._members = committee.size
 
     def open(self, view: int, primary_seat: int) -> None:
-        """Begin a view with an empty log: votes of other views never count in it."""
+        """Begin a view with an empty log, so that votes of other views never count in it."""
         self.view = view
         self.primary_seat = primary_seat
         self.by_sequence.clear()
 
     def close(self) -> None:
-        """Count nothing any more (section 4.4: a replica that left a view accepts no votes)."""
+        """Stop counting votes: a replica that has left a view accepts none (section 4.4)."""
         self.view = CLOSED
 
     def ensure(self, sequence: int) -> Slot:
-        """The slot of a sequence inside the window, made when it is new."""
+        """Return the slot of a sequence inside the window, creating it if necessary."""
         slot = self.by_sequence.get(sequence)
         if slot is None:
             slot = self.by_sequence[sequence] = Slot(sequence, self._members)
         return slot
 
     def drop_up_to(self, low: int) -> None:
-        """Forget what a stable checkpoint covers (section 4.3)."""
+        """Drop the slots that a stable checkpoint covers (section 4.3)."""
         for sequence in [sequence for sequence in self.by_sequence if sequence <= low]:
             del self.by_sequence[sequence]
 
@@ -172,9 +172,9 @@ STRUCK_DIGEST: Final = Digest(b"")
 
 
 class Tally(Struct, frozen=True, gc=False):
-    """The valid votes of one phase for one digest: voters in the order of seats, and their signatures.
+    """The valid votes of one phase for one digest: the voters in seat order, and their signatures.
 
-    `struck` are the seats whose signatures were wrong.
+    `struck` are the seats whose signatures were invalid.
     """
 
     signers: tuple[OfficeId, ...]
@@ -190,41 +190,47 @@ def tally(
     committee: Committee,
     verifier: Verifier,
 ) -> Tally:
-    """Check the votes for `digest` and strike out those with a wrong signature.
+    """Verify the votes for `digest`, and invalidate those with a bad signature.
 
-    A struck vote counts for nothing from then on, and the member gets no second one for this slot. `checked` are
-    seats found right before.
+    An invalidated vote never counts again, and its member gets no second vote in this slot. `checked` are the seats
+    whose signatures have already been verified.
     """
     offices, signers, signatures = committee.offices, [], []
     for seat, vote in enumerate(votes):
         if vote is not None and vote.digest == digest:
             signers.append(offices[seat])
             signatures.append(vote.signature)
-    held = Tally(tuple(signers), tuple(signatures), ())
+    unverified = Tally(tuple(signers), tuple(signatures), ())
     if checked:
-        wrong = _forged_unless_checked(held, checked, statement, committee, verifier)
+        forged_indexes = _forged_unless_checked(unverified, checked, statement, committee, verifier)
     else:
-        wrong = verifier.forged(PURPOSE, statement, held.signers, held.signatures)
-    return _strike(votes, held, wrong, committee) if wrong else held
+        forged_indexes = verifier.forged(PURPOSE, statement, unverified.signers, unverified.signatures)
+    return _strike(votes, unverified, forged_indexes, committee) if forged_indexes else unverified
 
 
 def _forged_unless_checked(
-    held: Tally, checked: frozenset[int], statement: bytes, committee: Committee, verifier: Verifier
+    unverified: Tally, checked: frozenset[int], statement: bytes, committee: Committee, verifier: Verifier
 ) -> tuple[int, ...]:
     return tuple(
-        place
-        for place, office in enumerate(held.signers)
+        index
+        for index, office in enumerate(unverified.signers)
         if committee.seat_of[office] not in checked
-        and not verifier.verify(office, PURPOSE, statement, held.signatures[place])
+        and not verifier.verify(office, PURPOSE, statement, unverified.signatures[index])
     )
 
 
-def _strike(votes: list[VoteT | None], held: Tally, wrong: tuple[int, ...], committee: Committee) -> Tally:
-    """Strike out the votes at these places of `held`."""
-    struck = tuple(committee.seat_of[held.signers[place]] for place in wrong)
+def _strike(
+    votes: list[VoteT | None], unverified: Tally, forged_indexes: tuple[int, ...], committee: Committee
+) -> Tally:
+    """Invalidate the votes at these indexes of `unverified`, and return the tally of the rest."""
+    struck = tuple(committee.seat_of[unverified.signers[index]] for index in forged_indexes)
     for seat in struck:
         vote = votes[seat]
         assert vote is not None, seat
         votes[seat] = type(vote)(vote.view, vote.sequence, STRUCK_DIGEST, _UNSIGNED)
-    right = [place for place in range(len(held.signers)) if place not in wrong]
-    return Tally(tuple(held.signers[at] for at in right), tuple(held.signatures[at] for at in right), struck)
+    valid_indexes = [index for index in range(len(unverified.signers)) if index not in forged_indexes]
+    return Tally(
+        tuple(unverified.signers[index] for index in valid_indexes),
+        tuple(unverified.signatures[index] for index in valid_indexes),
+        struck,
+    )

@@ -24,25 +24,25 @@ NEW_VIEW: Final = "new-view"
 # All voters sign and verify the same bytes, so replicas in one process share the encoding.
 @lru_cache(maxsize=1024)
 def vote_statement(kind: str, view: int, sequence: int, digest: bytes) -> bytes:
-    """What a PRE-PREPARE, PREPARE or COMMIT says; the same bytes for every voter."""
+    """Encode the signed bytes of a PRE-PREPARE, PREPARE or COMMIT. They are the same for every voter."""
     return encode((kind, view, sequence, digest))
 
 
 def checkpoint_statement(epoch: int, sequence: int, digest: bytes) -> bytes:
-    """The signed bytes of a CHECKPOINT. They include the epoch, which a lagging replica may not know."""
+    """Encode the signed bytes of a CHECKPOINT. They include the epoch, which a lagging replica may not know."""
     return encode((CHECKPOINT, epoch, sequence, digest))
 
 
 def view_change_content(stable: CheckpointCertificate, prepared: tuple[PreparedCertificate, ...]) -> Digest:
-    """The digest of C and P: what a VIEW-CHANGE binds its sender to."""
+    """Hash the content of a VIEW-CHANGE: its stable checkpoint (C) and prepared certificates (P)."""
     return digest_of((stable, prepared))
 
 
 def view_change_statement(view: int, office: OfficeId, content: Digest) -> bytes:
-    """What a VIEW-CHANGE says, with the digest of its C and P."""
+    """Encode the signed bytes of a VIEW-CHANGE. `content` is the result of `view_change_content`."""
     return encode((VIEW_CHANGE, view, office, content))
 
 
 def new_view_statement(view: int, view_changes: tuple[ViewChange, ...], carried: tuple[Carried, ...]) -> bytes:
-    """What a NEW-VIEW says, with the digest of its V and O."""
+    """Encode the signed bytes of a NEW-VIEW, with the digest of its VIEW-CHANGEs (V) and carried proposals (O)."""
     return encode((NEW_VIEW, view, digest_of((view_changes, carried))))

@@ -1,6 +1,7 @@
-"""The rules of a view change: is a VIEW-CHANGE valid, what must a new view carry over, when to join one.
+"""The rules of a view change: whether a VIEW-CHANGE is valid, what a new view must carry over, and when to join one.
 
-Pure functions. Every replica computes O from V by itself and compares: the new primary is not trusted.
+The functions are pure. The new primary is not trusted, so every replica recomputes the carried proposals (O) from the
+VIEW-CHANGEs (V) and compares them.
 Source: PBFT paper, section 4.4 for C, P, V and O, 4.5.2 for joining.
 
 Not here: sending, storing and timing (`view_changer`).
@@ -66,41 +67,41 @@ def _was_prepared(certificate: PreparedCertificate, low: int, committee: Committ
     """
     if prepared_certificate_holds(certificate, committee, verifier):
         return True
-    began = committee.beginning.sequence
-    height = began + 1 if low == began > 0 else low  # a key that the ledger has ended never counts
+    epoch_start = committee.beginning.sequence
+    height = epoch_start + 1 if low == epoch_start > 0 else low  # a key that the ledger has ended never counts
     return verifier.about(height) is not verifier and prepared_certificate_holds(
         certificate, committee, verifier, height
     )
 
 
 def highest_stable(view_changes: Sequence[ViewChange]) -> CheckpointCertificate:
-    """The stable checkpoint with the highest sequence in V: its sequence is min-s. V is not empty."""
+    """Return the highest stable checkpoint in V, which must not be empty. Its sequence is the paper's min-s."""
     return max((message.stable for message in view_changes), key=lambda stable: (stable.sequence, stable.digest))
 
 
 def carried_over(view: int, view_changes: Sequence[ViewChange], committee: Committee) -> tuple[tuple[int, Digest], ...]:
-    """O as (sequence, digest) for min-s < sequence <= max-s, whatever the order of V.
+    """Compute O as (sequence, digest) for min-s < sequence <= max-s, independently of the order of V.
 
-    For each sequence the digest of the prepared certificate of the highest view, else the null request, so
-    that no gap holds up execution.
+    Each sequence gets the digest of its prepared certificate of the highest view. A sequence without one gets the null
+    request, so that no gap blocks execution.
     """
     low = highest_stable(view_changes).sequence
     best: dict[int, PreparedCertificate] = {}
     for message in view_changes:
         for certificate in message.prepared:
-            held = best.get(certificate.sequence)
-            if certificate.sequence > low and (held is None or _rank(certificate) > _rank(held)):
+            best_so_far = best.get(certificate.sequence)
+            if certificate.sequence > low and (best_so_far is None or _rank(certificate) > _rank(best_so_far)):
                 best[certificate.sequence] = certificate
-    null = null_request(committee.primary_of(view)).digest
+    null_digest = null_request(committee.primary_of(view)).digest
     return tuple(
-        (sequence, best[sequence].digest if sequence in best else null)
+        (sequence, best[sequence].digest if sequence in best else null_digest)
         for sequence in range(low + 1, max(best, default=low) + 1)
     )
 
 
 def _rank(certificate: PreparedCertificate) -> tuple[int, Digest]:
-    # Two certificates of one view and sequence agree while at most f members lie; the digest makes the choice
-    # independent of the order of V even when more do.
+    # Two certificates of one view and sequence agree if at most f members are Byzantine. The digest makes the choice
+    # independent of the order of V even if more are.
     return certificate.view, certificate.digest
 
 
@@ -118,25 +119,25 @@ def new_view_refusal(message: NewView, committee: Committee, settings: PbftSetti
     for view_change in message.view_changes:
         if view_change.view != message.view or view_change_refusal(view_change, committee, settings, verifier):
             return refusals.BAD_VIEW_CHANGE
-    shown = tuple((item.sequence, item.digest) for item in message.carried)
-    if shown != carried_over(message.view, message.view_changes, committee):
+    claimed = tuple((carried.sequence, carried.digest) for carried in message.carried)
+    if claimed != carried_over(message.view, message.view_changes, committee):
         return refusals.WRONG_NEW_VIEW
     primary = committee.primary_of(message.view)
     statement = new_view_statement(message.view, message.view_changes, message.carried)
     if not verifier.verify(primary, PURPOSE, statement, message.signature):
         return refusals.BAD_SIGNATURE
-    for item in message.carried:
-        proposal = vote_statement(PRE_PREPARE, message.view, item.sequence, item.digest)
-        if not verifier.verify(primary, PURPOSE, proposal, item.signature):
+    for carried in message.carried:
+        proposal = vote_statement(PRE_PREPARE, message.view, carried.sequence, carried.digest)
+        if not verifier.verify(primary, PURPOSE, proposal, carried.signature):
             return refusals.BAD_SIGNATURE
     return None
 
 
 def view_to_join(current: int, highest: Iterable[int], weak: int) -> int | None:
-    """The view to leave for because enough others did, or None.
+    """Return the later view to join because enough other members have moved on, or None.
 
-    `highest` is the highest view each other member asks for. When f + 1 (`weak`) of them are above `current`,
-    one of those is honest; the smallest view among the f + 1 highest is the answer. Source: section 4.5.2.
+    `highest` is the highest view that each other member asks for. If f + 1 (`weak`) of them are above `current`, one of
+    those members is honest. The result is the smallest of the f + 1 highest views. Source: section 4.5.2.
     """
-    above = sorted((view for view in highest if view > current), reverse=True)
-    return above[weak - 1] if len(above) >= weak else None
+    later_views = sorted((view for view in highest if view > current), reverse=True)
+    return later_views[weak - 1] if len(later_views) >= weak else None

@@ -44,7 +44,7 @@ MOST_PER_MEMBER: Final = 8
 
 
 class ViewChanger:
-    """VIEW-CHANGEs by member and view, and what they lead to."""
+    """Stores VIEW-CHANGEs by member and view, and leaves, starts and enters views."""
 
     __slots__ = (
         "_execution",
@@ -75,7 +75,7 @@ class ViewChanger:
     # ---- leaving --------------------------------------------------------------------------------
 
     def leave(self, now: Micros, view: int, why: str, out: list[Effect]) -> None:
-        """Give up every view below `view`: from now on no vote in them (section 4.4)."""
+        """Abandon every view below `view`, and never vote in them again (section 4.4)."""
         replica = self._replica
         if replica.leads:
             out.append(Observe(SteppedDown(replica.me, replica.view, why)))
@@ -115,7 +115,7 @@ class ViewChanger:
         out.append(SetTimer(timing.RESEND, wait_us))
 
     def remember_own(self) -> None:
-        """After a restart between two views: its own VIEW-CHANGEs count again, also those for earlier views."""
+        """Restore this office's own VIEW-CHANGEs, including those for earlier views, after a restart between views."""
         for message in self._replica.given_up:
             self._keep(self._replica.my_seat, message)
 
@@ -137,15 +137,15 @@ class ViewChanger:
             else:
                 self._help_lagging_member(now, sender, message.view, out)
             return
-        held = self._held[seat].get(message.view)
-        if held == message:
+        stored = self._held[seat].get(message.view)
+        if stored == message:
             return
         refusal = view_change_refusal(message, replica.committee, replica.settings, replica.certificates)
         if refusal is not None:
             replica.refuse(sender, message, refusal, out)
             return
-        if held is not None:
-            first = view_change_content(held.stable, held.prepared)
+        if stored is not None:
+            first = view_change_content(stored.stable, stored.prepared)
             second = view_change_content(message.stable, message.prepared)
             if first != second:
                 replica.accuse(sender, VIEW_CHANGE, message.view, 0, first, second, out)
@@ -159,10 +159,10 @@ class ViewChanger:
 
     def _keep(self, seat: int, message: ViewChange) -> None:
         self.has_news = True
-        held = self._held[seat]
-        held[message.view] = message
-        if len(held) > MOST_PER_MEMBER:
-            del held[min(held)]
+        by_view = self._held[seat]
+        by_view[message.view] = message
+        if len(by_view) > MOST_PER_MEMBER:
+            del by_view[min(by_view)]
 
     def _help_lagging_member(self, now: Micros, sender: OfficeId, view: int, out: list[Effect]) -> None:
         """Answer a member that asks for a view that has already started or ended.
@@ -174,39 +174,39 @@ class ViewChanger:
             replica.send_view_message(now, sender, replica.new_view, out)
         elif replica.active:
             out.append(Send(sender, Status(replica.view, True, replica.low, replica.executed, False)))
-        elif sender not in self._reminded and (lacked := self._lacked_by(view)) is not None:
+        elif sender not in self._reminded and (missing := self._lacked_by(view)) is not None:
             self._reminded.add(sender)
-            out.append(Send(sender, abbreviate_if_large(lacked)))
+            out.append(Send(sender, abbreviate_if_large(missing)))
 
     def _lacked_by(self, view: int) -> ViewChange | NewView | None:
         """The NEW-VIEW or VIEW-CHANGE for a view that this office has left and a peer still asks for.
 
         Without it the peer could wait forever, if too few members have moved on for it to join them.
         """
-        entered = self._replica.new_view
-        if entered is not None and entered.view >= view and self._replica.committee.has_view(view):
-            return entered
+        new_view = self._replica.new_view
+        if new_view is not None and new_view.view >= view and self._replica.committee.has_view(view):
+            return new_view
         return self._held[self._replica.my_seat].get(view)
 
     def held_for(self, view: int) -> list[ViewChange]:
-        """The VIEW-CHANGEs held for a view, in the order of seats."""
-        return [held[view] for _, held in sorted(self._held.items()) if view in held]
+        """Return the stored VIEW-CHANGEs for a view, in seat order."""
+        return [by_view[view] for _, by_view in sorted(self._held.items()) if view in by_view]
 
     def advance(self, now: Micros, out: list[Effect]) -> None:
         """Join a later view, start the current one, or start to wait for it."""
         self.has_news = False
         replica = self._replica
-        others = [view for seat, view in sorted(self._highest.items()) if seat != replica.my_seat]
-        join = view_to_join(replica.view, others, replica.committee.weak)
-        if join is not None:
-            self.leave(now, join, "joined", out)
+        peer_views = [view for seat, view in sorted(self._highest.items()) if seat != replica.my_seat]
+        later_view = view_to_join(replica.view, peer_views, replica.committee.weak)
+        if later_view is not None:
+            self.leave(now, later_view, "joined", out)
         if replica.active:
             return
-        asking = self.held_for(replica.view)
-        if len(asking) < replica.committee.quorum:
+        view_changes = self.held_for(replica.view)
+        if len(view_changes) < replica.committee.quorum:
             return
         if replica.primary == replica.me:
-            self._start(now, tuple(asking), out)
+            self._start(now, tuple(view_changes), out)
         elif not self.waits_for_new_view:
             self.waits_for_new_view = True
             wait_us = timing.view_change_wait_us(replica.changes_since_progress, replica.settings)
@@ -215,7 +215,7 @@ class ViewChanger:
     # ---- starting and entering ------------------------------------------------------------------
 
     def _start(self, now: Micros, view_changes: tuple[ViewChange, ...], out: list[Effect]) -> None:
-        """As primary: show V and O to everyone (section 4.4)."""
+        """Start the view as its primary: broadcast the VIEW-CHANGEs (V) and carried proposals (O) of section 4.4."""
         replica = self._replica
         view, sign = replica.view, replica.safety.sign
         carried = tuple(
@@ -243,7 +243,7 @@ class ViewChanger:
     def _enter(self, now: Micros, message: NewView, out: list[Effect]) -> None:
         replica = self._replica
         view = message.view
-        # V and O must be durable before NEW-VIEW, and before any vote in the view, leaves.
+        # V and O must be durable before the NEW-VIEW or any vote in the view is sent.
         replica.safety.persist(ViewEntered(message), out)
         replica.move_to(view, active=True)
         replica.view_changed = True
@@ -253,14 +253,14 @@ class ViewChanger:
         replica.highest_accepted = 0
         replica.slots.open(view, replica.committee.primary_seat(view))
         self.waits_for_new_view = False
-        for held in self._held.values():
-            for passed in [other for other in held if other <= view]:
-                del held[passed]
+        for by_view in self._held.values():
+            for past_view in [stored_view for stored_view in by_view if stored_view <= view]:
+                del by_view[past_view]
         out.extend((CancelTimer(timing.RESEND), CancelTimer(timing.VIEW_CHANGE)))
         out.append(Observe(RoundEntered(replica.me, view, replica.primary, "new view")))
         if replica.leads:
-            for item in message.carried:
-                replica.bind(PRE_PREPARE, view, item.sequence, item.digest.hex(), out)
+            for carried in message.carried:
+                replica.bind(PRE_PREPARE, view, carried.sequence, carried.digest.hex(), out)
             replica.broadcast_view_message(now, message, out)
             out.append(Observe(LeaderChosen(replica.me, view)))
         replica.seat.pending.take_back()
@@ -268,6 +268,6 @@ class ViewChanger:
         if stable.sequence > replica.low:
             self._execution.stabilise(stable, out)
         replica.next_sequence = max(replica.low, replica.executed, stable.sequence + len(message.carried)) + 1
-        for item in message.carried:
-            if item.sequence > replica.low:
-                self._new_view_contents.adopt(now, item.sequence, item.digest, item.signature, out)
+        for carried in message.carried:
+            if carried.sequence > replica.low:
+                self._new_view_contents.adopt(now, carried.sequence, carried.digest, carried.signature, out)

@@ -47,14 +47,14 @@ class ViewTimer:
             self._changer.leave(now, replica.view + 1, "no new view", out)
             return
         self.runs = False
-        since = self._waiting_since()
-        if since is None:
+        waiting_since = self._waiting_since()
+        if waiting_since is None:
             return
         # Every execution, and the start of the view, begins the wait anew.
-        base = max(since, replica.progress_at)
+        wait_start = max(waiting_since, replica.progress_at)
         wait_us = timing.view_change_wait_us(replica.changes_since_progress, replica.settings)
-        asked = self._asked_at is not None and self._asked_at >= base
-        step, next_check_us = next_step(now - base, wait_us, asked=asked)
+        has_asked = self._asked_at is not None and self._asked_at >= wait_start
+        step, next_check_us = next_step(now - wait_start, wait_us, asked=has_asked)
         if step is TimeoutStep.GIVE_UP:
             self._changer.leave(now, replica.view + 1, "no progress", out)
             return
@@ -72,13 +72,13 @@ class ViewTimer:
         out.append(SetTimer(timing.VIEW_CHANGE, next_check_us))
 
     def _waiting_since(self) -> Micros | None:
-        """Since when the oldest entry, or the oldest accepted proposal, waits to be executed; None when none does."""
+        """Return when the oldest unexecuted entry or accepted proposal began to wait; None if none waits."""
         replica = self._replica
         slots = map(replica.slots.by_sequence.get, range(replica.executed + 1, replica.highest_accepted + 1))
-        moments = [slot.accepted_at for slot in slots if slot is not None and slot.digest is not None]
+        start_times = [slot.accepted_at for slot in slots if slot is not None and slot.digest is not None]
         oldest = replica.seat.pending.oldest_since()
         if oldest is not None:
-            moments.append(oldest)
+            start_times.append(oldest)
         if replica.last is not None:
-            moments.append(replica.progress_at)  # the rest of the epoch must still be filled
-        return min(moments, default=None)
+            start_times.append(replica.progress_at)  # the rest of the epoch must still be filled
+        return min(start_times, default=None)

@@ -19,7 +19,7 @@ from ipchain.trace import QuorumReached, Rejected
 
 
 class Voting:
-    """The votes of one replica, and what it concludes from those of others."""
+    """Casts one replica's votes, and builds certificates from those of its peers."""
 
     __slots__ = ("_execution", "_replica")
 
@@ -37,12 +37,12 @@ class Voting:
         replica.safety.persist(Accepted(message), out)
 
     def keep_body(self, sequence: int, batch: Batch) -> None:
-        """Hold a body for this and later views, beside the one prepared here."""
-        proven = self._replica.prepared.get(sequence)
-        self._replica.bodies.keep(sequence, batch, proven.digest if proven else None)
+        """Store a body for this and later views, without evicting the one prepared here."""
+        certificate = self._replica.prepared.get(sequence)
+        self._replica.bodies.keep(sequence, batch, certificate.digest if certificate else None)
 
     def send_prepare(self, slot: Slot, out: list[Effect]) -> None:
-        """Vote for what this slot accepted, which is durable. The same vote again after a restart."""
+        """Broadcast a PREPARE for the slot's durable proposal. After a restart this repeats the same vote."""
         replica = self._replica
         if slot.digest is None or replica.leads:
             return  # the primary's PRE-PREPARE, or its NEW-VIEW, is its vote
@@ -56,7 +56,7 @@ class Voting:
         out.append(Broadcast(vote))
 
     def send_commit(self, slot: Slot, out: list[Effect]) -> None:
-        """Tell the others that this slot is prepared here; the certificate is durable."""
+        """Broadcast a COMMIT for a slot whose prepared certificate is durable."""
         replica = self._replica
         assert slot.digest is not None, slot.sequence
         view, sequence, digest = replica.view, slot.sequence, slot.digest
@@ -91,33 +91,33 @@ class Voting:
             self._execution.decide(slot.sequence, slot.batch, decision, out)
 
     def _prepared_certificate(self, slot: Slot, digest: Digest, out: list[Effect]) -> PreparedCertificate | None:
-        """The certificate, if after striking out forged PREPAREs there are still enough."""
+        """Build the prepared certificate. Return None if too few PREPAREs have valid signatures."""
         replica = self._replica
         statement = vote_statement(PREPARE, replica.view, slot.sequence, digest)
-        counted = tally(slot.prepares, digest, slot.checked_prepares, statement, replica.committee, replica.verifier)
-        if counted.struck:
+        verified = tally(slot.prepares, digest, slot.checked_prepares, statement, replica.committee, replica.verifier)
+        if verified.struck:
             # A forged vote must not make us verify the valid ones twice.
-            slot.checked_prepares = replica.committee.seats_of(counted.signers)
-            slot.prepare_count -= len(counted.struck)
-            self._refuse_struck(Prepare.__name__, counted.struck, out)
-        if len(counted.signers) < replica.committee.prepares_needed:
+            slot.checked_prepares = replica.committee.seats_of(verified.signers)
+            slot.prepare_count -= len(verified.struck)
+            self._refuse_struck(Prepare.__name__, verified.struck, out)
+        if len(verified.signers) < replica.committee.prepares_needed:
             return None
         return PreparedCertificate(
-            replica.view, slot.sequence, digest, slot.pre_prepare, counted.signers, counted.signatures
+            replica.view, slot.sequence, digest, slot.pre_prepare, verified.signers, verified.signatures
         )
 
     def _commit_certificate(self, slot: Slot, digest: Digest, out: list[Effect]) -> CommitCertificate | None:
-        """The certificate, if after striking out forged COMMITs there are still enough."""
+        """Build the commit certificate. Return None if too few COMMITs have valid signatures."""
         replica = self._replica
         statement = vote_statement(COMMIT, replica.view, slot.sequence, digest)
-        counted = tally(slot.commits, digest, slot.checked_commits, statement, replica.committee, replica.verifier)
-        if counted.struck:
-            slot.checked_commits = replica.committee.seats_of(counted.signers)
-            slot.commit_count -= len(counted.struck)
-            self._refuse_struck(CommitVote.__name__, counted.struck, out)
-        if len(counted.signers) < replica.committee.quorum:
+        verified = tally(slot.commits, digest, slot.checked_commits, statement, replica.committee, replica.verifier)
+        if verified.struck:
+            slot.checked_commits = replica.committee.seats_of(verified.signers)
+            slot.commit_count -= len(verified.struck)
+            self._refuse_struck(CommitVote.__name__, verified.struck, out)
+        if len(verified.signers) < replica.committee.quorum:
             return None
-        return CommitCertificate(replica.view, slot.sequence, digest, counted.signers, counted.signatures)
+        return CommitCertificate(replica.view, slot.sequence, digest, verified.signers, verified.signatures)
 
     def _refuse_struck(self, kind: str, struck: tuple[int, ...], out: list[Effect]) -> None:
         replica = self._replica
@@ -136,17 +136,17 @@ class Voting:
         out: list[Effect],
     ) -> bool:
         """Store a member's first vote; a different second one is evidence. True when stored."""
-        held = votes[seat]
-        if held is None:
+        first_vote = votes[seat]
+        if first_vote is None:
             votes[seat] = message
             return True
-        if held.digest in {message.digest, STRUCK_DIGEST}:
+        if first_vote.digest in {message.digest, STRUCK_DIGEST}:
             return False
         replica = self._replica
-        for vote in (held, message):
+        for vote in (first_vote, message):
             statement = vote_statement(phase, vote.view, vote.sequence, vote.digest)
             if not replica.verifier.verify(sender, PURPOSE, statement, vote.signature):
                 replica.refuse(sender, message, refusals.BAD_SIGNATURE, out)
                 return False
-        replica.accuse(sender, phase, message.view, message.sequence, held.digest, message.digest, out)
+        replica.accuse(sender, phase, message.view, message.sequence, first_vote.digest, message.digest, out)
         return False

@@ -98,12 +98,12 @@ class RaftCore:
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Validate the message, then call its handler."""
         r = self._replica
-        known = _HANDLERS.get(type(message))
-        if known is None:
+        check_and_handler = _HANDLERS.get(type(message))
+        if check_and_handler is None:
             return (r.rejected(sender, message, reasons.UNKNOWN_KIND),)
         if sender == r.me or sender not in r.index_of:
             return (r.rejected(sender, message, reasons.STRANGER),)
-        check, handle = known
+        check, handle = check_and_handler
         reason = check(message)
         if reason is not None:
             return (r.rejected(sender, message, reason),)

@@ -42,8 +42,8 @@ def campaign(r: Replica, now: Micros, effects: list[Effect], *, invited: bool = 
     if rules.is_quorum(r.votes_granted, r.voters):
         roles.become_leader(r, now, effects)
         return
-    question = ClaimLead if invited else RequestVote
-    effects.append(Broadcast(question(r.term, r.log.last, r.log.last_term)))
+    request_type = ClaimLead if invited else RequestVote
+    effects.append(Broadcast(request_type(r.term, r.log.last, r.log.last_term)))
 
 
 def on_pre_vote(r: Replica, now: Micros, sender: OfficeId, message: PreVote) -> Sequence[Effect]:
@@ -65,14 +65,14 @@ def on_request_vote(r: Replica, now: Micros, sender: OfficeId, message: RequestV
     """Grant or refuse a vote. A newer term is persisted in the same record as the vote."""
     if message.term < r.term:
         return _refusal(r, sender, message, RequestVoteReply(r.term, granted=False), reasons.STALE_TERM)
-    newer = message.term > r.term
+    is_newer_term = message.term > r.term
     invited = type(message) is ClaimLead
-    if newer and r.settings.check_quorum and not invited and _leader_alive(r, now):
+    if is_newer_term and r.settings.check_quorum and not invited and _leader_alive(r, now):
         return (r.rejected(sender, message, reasons.LEADER_ALIVE),)
     effects: list[Effect] = []
-    if newer:
+    if is_newer_term:
         roles.become_follower(r, now, effects, None, reasons.NEWER_TERM_SEEN)
-    voted_for = None if newer else r.voted_for
+    voted_for = None if is_newer_term else r.voted_for
     reason = rules.vote_refusal(sender, voted_for, r.leader) or _log_refusal(r, message)
     if reason is not None:
         # A refusal reveals our term, so the term must be durable too.
@@ -144,8 +144,8 @@ def _leader_alive(r: Replica, now: Micros) -> bool:
 
 
 def _log_refusal(r: Replica, message: Candidacy) -> str | None:
-    current = rules.log_is_current(message.last_term, message.last_index, r.log.last_term, r.log.last)
-    return None if current else reasons.LOG_BEHIND
+    is_current = rules.log_is_current(message.last_term, message.last_index, r.log.last_term, r.log.last)
+    return None if is_current else reasons.LOG_BEHIND
 
 
 def _refusal(

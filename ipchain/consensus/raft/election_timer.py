@@ -44,7 +44,7 @@ class ElectionTimer:
         effects.append(CancelTimer(ELECTION))
 
     def is_over(self, now: Micros, effects: list[Effect]) -> bool:
-        """The timer fired. True when the drawn time has passed; otherwise it runs on."""
+        """Handle the fired timer. Return True if the randomised timeout has passed; otherwise set the timer again."""
         if self._stage == _OFF:
             raise InvariantViolation("raft.election-timer-runs", now=now)
         silent_us = now - self.since

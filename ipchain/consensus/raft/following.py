@@ -43,9 +43,9 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
     elif (
         0 < r.leader_match_index < message.previous_index and len(r.out_of_order_appends) < r.settings.max_early_appends
     ):
-        held = r.out_of_order_appends.get(message.previous_index)
+        buffered = r.out_of_order_appends.get(message.previous_index)
         # A late commit notice must not replace a newer message with the same previous index.
-        if held is None or message.entries or message.commit > held.commit:
+        if buffered is None or message.entries or message.commit > buffered.commit:
             r.out_of_order_appends[message.previous_index] = message
     else:
         index, term = rules.refusal_hint(r.log, message.previous_index, message.previous_term)
@@ -90,16 +90,16 @@ def _follow_leader(r: Replica, now: Micros, effects: list[Effect], leader: Offic
 def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: AppendEntries) -> None:
     """Persist the new entries, acknowledge them, and advance the commit index."""
     previous, entries = message.previous_index, message.entries
-    if entries and (held := rules.missing_from(r.log, previous, entries)) < len(entries):
-        r.persist_entries(effects, previous + held, entries[held:])
-    shown = previous + len(entries)
+    if entries and (already_stored := rules.missing_from(r.log, previous, entries)) < len(entries):
+        r.persist_entries(effects, previous + already_stored, entries[already_stored:])
+    verified_index = previous + len(entries)
     match = rules.acknowledged_index(previous, len(entries), r.commit)
     # A commit notice needs no reply unless it verifies more of the log.
     if entries or match > r.leader_match_index:
         r.leader_match_index = max(r.leader_match_index, match)
         # The reply follows the Persist above, so it acknowledges durable entries only.
         effects.append(Send(leader, AppendAccepted(r.term, match)))
-    r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, shown))
+    r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, verified_index))
     if r.reads_awaiting_commit:
         read_index.complete_reads(r, effects)
 

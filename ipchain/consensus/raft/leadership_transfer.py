@@ -35,8 +35,8 @@ def transfer_to_first_leader(r: Replica, leadership: Leadership, now: Micros, ef
         return
     assert transferee is not None
     follower = leadership.progress[transferee]
-    settled = r.voters.since <= r.commit and not r.voters.outgoing and r.log.term_at(r.commit) == r.term
-    if settled and follower.bit & r.voters.mask and leadership.is_caught_up(follower):
+    is_membership_settled = r.voters.since <= r.commit and not r.voters.outgoing and r.log.term_at(r.commit) == r.term
+    if is_membership_settled and follower.bit & r.voters.mask and leadership.is_caught_up(follower):
         leadership.transferee = transferee
         effects.append(SetTimer(HANDOVER, r.settings.election_timeout_us[0]))
         notify_transferee(r, leadership, effects)
@@ -62,17 +62,17 @@ def abort(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]
     replication.propose(r, leadership, now, effects)
 
 
-def transfer_leadership(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect], why: str) -> None:
+def transfer_leadership(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect], reason: str) -> None:
     """Step down, and tell the voter with the longest log to campaign at once.
 
     Among equals, prefer one that replied recently: the others may be down.
     """
-    ahead = max(
+    transferee = max(
         (follower for follower in leadership.progress.values() if follower.bit & r.voters.mask),
         key=lambda follower: (leadership.matches[follower.office_index], bool(follower.bit & leadership.active)),
     )
-    effects.append(Send(ahead.office, StandNow(r.term)))
-    roles.step_down(r, now, effects, why)
+    effects.append(Send(transferee.office, StandNow(r.term)))
+    roles.step_down(r, now, effects, reason)
 
 
 def on_stand_now(r: Replica, now: Micros, sender: OfficeId, message: StandNow) -> Sequence[Effect]:

@@ -49,14 +49,14 @@ def on_append_refused(r: Replica, now: Micros, sender: OfficeId, message: Append
         return _not_for_this_leadership(r, now, sender, message)
     follower = leadership.progress[sender]
     leadership.active |= follower.bit
-    match, refused = leadership.matches[follower.office_index], message.previous_index
-    late = refused >= follower.next if follower.replicating else refused != follower.next - 1
-    if late or refused <= match:
+    match, refused_index = leadership.matches[follower.office_index], message.previous_index
+    is_stale = refused_index >= follower.next if follower.replicating else refused_index != follower.next - 1
+    if is_stale or refused_index <= match:
         return (r.rejected(sender, message, reasons.STALE_REFUSAL),)
     follower.replicating = False
     follower.waiting = False
     follower.sent_at_last_heartbeat = 0
-    follower.next = rules.next_after_refusal(r.log, match, refused, message.hint_index, message.hint_term)
+    follower.next = rules.next_after_refusal(r.log, match, refused_index, message.hint_index, message.hint_term)
     effects: list[Effect] = []
     replication.replicate(r, leadership, follower, effects)
     return effects
@@ -80,12 +80,12 @@ def on_heartbeat_reply(r: Replica, now: Micros, sender: OfficeId, message: Heart
     if leadership.rounds and r.leadership is leadership:
         effects = list(effects)
         read_index.on_heartbeat_reply(r, leadership, message.beat, follower.bit, effects)
-    lost = rules.append_was_lost(message.expected, message.verified, leadership.matches[follower.office_index])
-    if r.leadership is not leadership or not lost or message.beat <= follower.resent_at:
+    was_lost = rules.append_was_lost(message.expected, message.verified, leadership.matches[follower.office_index])
+    if r.leadership is not leadership or not was_lost or message.beat <= follower.resent_at:
         return effects
-    repeated: list[Effect] = list(effects)
-    replication.retransmit(r, leadership, follower, repeated)
-    return repeated
+    all_effects: list[Effect] = list(effects)
+    replication.retransmit(r, leadership, follower, all_effects)
+    return all_effects
 
 
 def on_ledger_wanted(r: Replica, now: Micros, sender: OfficeId, message: LedgerWanted) -> Sequence[Effect]:
@@ -102,8 +102,8 @@ def on_ledger_wanted(r: Replica, now: Micros, sender: OfficeId, message: LedgerW
     height = message.height
     if height >= r.commit:
         return NOTHING
-    final = r.log.entries_from(height + 1, r.settings.max_append_bytes)[: r.commit - height]
-    return (Send(sender, AppendEntries(r.term, height, r.log.term_at(height), final, r.commit)),)
+    committed_entries = r.log.entries_from(height + 1, r.settings.max_append_bytes)[: r.commit - height]
+    return (Send(sender, AppendEntries(r.term, height, r.log.term_at(height), committed_entries, r.commit)),)
 
 
 def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
@@ -122,8 +122,8 @@ def send_heartbeats(r: Replica, leadership: Leadership, now: Micros, effects: li
         commit, expected = beats[0]
         effects.append(Broadcast(Heartbeat(r.term, leadership.beat, commit, expected)))
     else:
-        for place, office in enumerate(leadership.progress):
-            commit, expected = beats[place]
+        for index, office in enumerate(leadership.progress):
+            commit, expected = beats[index]
             effects.append(Send(office, Heartbeat(r.term, leadership.beat, commit, expected)))
     effects.append(SetTimer(HEARTBEAT, r.settings.heartbeat_us))
     if r.log.first > 1:
@@ -154,13 +154,13 @@ def check_quorum(r: Replica, leadership: Leadership, now: Micros, effects: list[
 
 def _on_match(r: Replica, leadership: Leadership, now: Micros, follower: Progress, match: int) -> Sequence[Effect]:
     """Record a follower's match index, commit what a majority now holds, and send the follower more entries."""
-    was_behind, before = follower.next <= r.log.last, r.commit
+    was_behind, previous_commit = follower.next <= r.log.last, r.commit
     if not replication.acknowledge(r, leadership, follower, match):
         return NOTHING
     effects: list[Effect] = []
     if match > r.commit:
         replication.advance_commit(r, leadership, now, effects)
-        if r.commit > before:
+        if r.commit > previous_commit:
             membership_change.advance_membership_change(r, leadership, now, effects)
             if r.leadership is not leadership:
                 return effects
@@ -168,7 +168,7 @@ def _on_match(r: Replica, leadership: Leadership, now: Micros, follower: Progres
         leadership_transfer.notify_transferee(r, leadership, effects)
     if follower.next <= r.log.last:
         replication.replicate(r, leadership, follower, effects)
-    elif was_behind and r.commit == before >= leadership.first_index_of_term:
+    elif was_behind and r.commit == previous_commit >= leadership.first_index_of_term:
         # The follower has just caught up, and got no commit notice while it was behind.
         replication.announce_commit(r, r.commit, (follower,), effects)
     return effects or NOTHING

@@ -16,7 +16,7 @@ from ipchain.names import Micros, OfficeId
 
 
 class RaftLearner:
-    """Applies what a leader says is committed, and asks for what it lacks of it.
+    """Applies the entries that a leader reports as committed, and requests the missing ones.
 
     The index of an entry is the height of its block (`raft.messages`).
     """
@@ -66,8 +66,8 @@ class RaftLearner:
     def _follow(self, leader: OfficeId, message: AppendEntries) -> Sequence[Effect]:
         """Apply the committed entries if they leave no gap, then request the next ones."""
         height, previous = self._context.history.height, message.previous_index
-        final = message.entries[height - previous : max(0, message.commit - previous)] if previous <= height else ()
-        if not final:
+        committed = message.entries[height - previous : max(0, message.commit - previous)] if previous <= height else ()
+        if not committed:
             return NOTHING
-        commits = [Commit(at, entry.batch, None) for at, entry in enumerate(final, height + 1)]
-        return (*commits, Send(leader, LedgerWanted(message.term, height + len(final))))
+        commits = [Commit(index, entry.batch, None) for index, entry in enumerate(committed, height + 1)]
+        return (*commits, Send(leader, LedgerWanted(message.term, height + len(committed))))

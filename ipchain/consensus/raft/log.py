@@ -66,10 +66,10 @@ class Log:
 
     def entry_at(self, index: int) -> LogEntry:
         """The entry at this index, rebuilt from the ledger if necessary; 1 <= index <= last."""
-        held = self._entries[index - self.first] if index >= self.first else None
-        if held is not None:
-            return held
-        change = next((entry for place, entry in self.changes if place == index), None)
+        in_memory = self._entries[index - self.first] if index >= self.first else None
+        if in_memory is not None:
+            return in_memory
+        change = next((entry for change_index, entry in self.changes if change_index == index), None)
         return change or Entry(self.term_at(index), self._on_ledger(index))
 
     def holds(self, index: int, term: int) -> bool:
@@ -104,10 +104,12 @@ class Log:
 
     def evict(self, up_to: int) -> None:
         """Keep only the sizes of the entries up to this index. They must be on the ledger; up_to <= last."""
-        after = max(self.evicted, self.first - 1)
-        if up_to > after:
+        already_evicted = max(self.evicted, self.first - 1)
+        if up_to > already_evicted:
             self._measure()
-            self._entries[after + 1 - self.first : up_to + 1 - self.first] = [None] * (up_to - after)
+            self._entries[already_evicted + 1 - self.first : up_to + 1 - self.first] = [None] * (
+                up_to - already_evicted
+            )
             self.evicted = up_to
 
     def compact(self, up_to: int) -> None:
@@ -123,34 +125,34 @@ class Log:
         if first < self.first:
             return self._page(first, limit_bytes)
         self._measure()
-        before = first - self.first
-        end = bisect_right(self._sizes, self._sizes[before] + limit_bytes, before + 1) - 1
-        end = max(end, before + 1)
+        start = first - self.first
+        end = bisect_right(self._sizes, self._sizes[start] + limit_bytes, start + 1) - 1
+        end = max(end, start + 1)
         if first > self.evicted:
-            return tuple(cast("list[LogEntry]", self._entries[before:end]))
+            return tuple(cast("list[LogEntry]", self._entries[start:end]))
         return tuple(self.entry_at(index) for index in range(first, end + self.first))
 
     def size_between(self, after: int, up_to: int) -> int:
         """Bytes of the uncompacted entries with after < index <= up_to; up_to <= last."""
         if len(self._sizes) <= len(self._entries):
             self._measure()
-        before = self.first - 1
-        if after >= before:
-            return self._sizes[up_to - before] - self._sizes[after - before]
-        return self._sizes[max(up_to - before, 0)]
+        last_compacted = self.first - 1
+        if after >= last_compacted:
+            return self._sizes[up_to - last_compacted] - self._sizes[after - last_compacted]
+        return self._sizes[max(up_to - last_compacted, 0)]
 
     def latest_not_above(self, term: int, index: int) -> int:
         """The largest index up to `index` whose term is at most `term`; 0 if there is none."""
-        later = bisect_right(self._terms, term)
-        end = self.last if later == len(self._terms) else self._runs[later] - 1
+        next_run = bisect_right(self._terms, term)
+        end = self.last if next_run == len(self._terms) else self._runs[next_run] - 1
         return min(index, end)
 
     def _truncate(self, last: int) -> None:
         """Truncate the log after this index."""
         invariant(last >= self.first - 1, "raft.log-cuts-what-it-holds", last=last, first=self.first)
-        kept = last - self.first + 1
-        del self._entries[kept:]
-        del self._sizes[kept + 1 :]
+        remaining_count = last - self.first + 1
+        del self._entries[remaining_count:]
+        del self._sizes[remaining_count + 1 :]
         self.evicted = min(self.evicted, last)
         while self._runs[-1] > last:
             self._runs.pop()
@@ -178,5 +180,5 @@ class Log:
 
 
 def size_of(batch: Batch) -> int:
-    """About how many bytes a batch takes in a message: bodies, signatures and an allowance. Never encodes."""
+    """Estimate a batch's size in a message without encoding it: bodies, signatures and an overhead."""
     return batch.entries_bytes + ENVELOPE_BYTES * (1 + len(batch.entries))

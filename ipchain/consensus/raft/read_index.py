@@ -82,12 +82,12 @@ def begin_round(r: Replica, leadership: Leadership) -> None:
 
 def on_heartbeat_reply(r: Replica, leadership: Leadership, beat: int, bit: int, effects: list[Effect]) -> None:
     """Count a heartbeat reply for its round and all earlier ones; answer the rounds that have a quorum."""
-    for one in [one for one in leadership.rounds if rules.answers_round(one.beat, beat)]:
-        one.heard |= bit
-        if rules.is_quorum(one.heard, r.voters):
-            leadership.rounds.remove(one)
-            for office, number in one.readers:
-                _send_index(r, office, number, one.index, effects)
+    for read_round in [read_round for read_round in leadership.rounds if rules.answers_round(read_round.beat, beat)]:
+        read_round.heard |= bit
+        if rules.is_quorum(read_round.heard, r.voters):
+            leadership.rounds.remove(read_round)
+            for office, number in read_round.readers:
+                _send_index(r, office, number, read_round.index, effects)
 
 
 def complete_reads(r: Replica, effects: list[Effect]) -> None:

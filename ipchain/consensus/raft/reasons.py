@@ -2,7 +2,7 @@
 
 from typing import Final
 
-# ---- refused because no honest member in good order sends it -------------------------------------
+# ---- rejected because no correct member sends it -------------------------------------------------
 
 UNKNOWN_KIND: Final = "unknown-kind"
 STRANGER: Final = "stranger"

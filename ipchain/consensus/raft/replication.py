@@ -28,7 +28,7 @@ from ipchain.names import Micros
 from ipchain.trace import QuorumReached
 
 LARGE_BYTES: Final = 120 * 1024
-"""A batch of this size may have ended because the next entry found no room in it."""
+"""A batch of this size may have been cut off because the next entry did not fit."""
 
 
 def append_no_op(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
@@ -40,11 +40,11 @@ def append_no_op(r: Replica, leadership: Leadership, now: Micros, effects: list[
     invariant(
         r.log.last == leadership.matches[leadership.my_index], "raft.leader-begins-with-whole-log", last=r.log.last
     )
-    before = r.log.last
-    r.log.extend(before, (Entry(r.term, Batch(proposer=r.me, proposed_at=now, entries=())),), r.commit)
+    previous_last = r.log.last
+    r.log.extend(previous_last, (Entry(r.term, Batch(proposer=r.me, proposed_at=now, entries=())),), r.commit)
     _take_batches(r, leadership, now, effects)
     # The followers' logs are unknown, so this message is the first probe.
-    _publish_to_each(r, leadership, before, now, effects)
+    _publish_to_each(r, leadership, previous_last, now, effects)
 
 
 def schedule_proposal(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
@@ -64,24 +64,24 @@ def propose(r: Replica, leadership: Leadership, now: Micros, effects: list[Effec
     """Append the mempool's entries to the log and send them; during the block interval, set the timer instead."""
     if leadership.transferee is not None:
         return
-    wait = pause_us(now, leadership.proposed_at, r.settings.block_interval_us)
-    if wait:
+    wait_us = pause_us(now, leadership.proposed_at, r.settings.block_interval_us)
+    if wait_us:
         if not leadership.batch_timer:
             leadership.batch_timer = True
-            effects.append(SetTimer(BATCH, wait))
+            effects.append(SetTimer(BATCH, wait_us))
         return
-    before = r.log.last
+    previous_last = r.log.last
     _take_batches(r, leadership, now, effects)
-    if r.log.last > before:
-        _publish(r, leadership, before, now, effects)
+    if r.log.last > previous_last:
+        _publish(r, leadership, previous_last, now, effects)
 
 
 def append(r: Replica, leadership: Leadership, now: Micros, entry: LogEntry, effects: list[Effect]) -> None:
     """Append and send a membership change at once, ignoring the block interval."""
-    before = r.log.last
-    r.log.extend(before, (entry,), r.commit)
+    previous_last = r.log.last
+    r.log.extend(previous_last, (entry,), r.commit)
     r.update_voters(effects)
-    _publish(r, leadership, before, now, effects)
+    _publish(r, leadership, previous_last, now, effects)
 
 
 def replicate(r: Replica, leadership: Leadership, follower: Progress, effects: list[Effect]) -> None:
@@ -129,13 +129,13 @@ def acknowledge(r: Replica, leadership: Leadership, follower: Progress, match: i
     """
     if not 0 <= match <= r.log.last:
         raise InvariantViolation("raft.match-within-log", match=match, last=r.log.last)
-    found = not follower.replicating and match >= follower.next - 1
-    if found:
+    probe_succeeded = not follower.replicating and match >= follower.next - 1
+    if probe_succeeded:
         follower.replicating = True
-    if follower.waiting and (found or match >= follower.sent):
+    if follower.waiting and (probe_succeeded or match >= follower.sent):
         follower.waiting = False
     if match <= leadership.matches[follower.office_index]:
-        return found
+        return probe_succeeded
     leadership.matches[follower.office_index] = match
     if match >= follower.next:
         follower.next = match + 1
@@ -148,12 +148,12 @@ def advance_commit(r: Replica, leadership: Leadership, now: Micros, effects: lis
     if index == r.commit:
         return
     was_full = _uncommitted_bytes(r) >= r.settings.max_uncommitted_bytes
-    counted = r.log.term_at(index)
+    counted_term = r.log.term_at(index)
     for height in range(r.commit + 1, index + 1):
         members = tuple([office for office in r.voters.everyone if leadership.matches[r.index_of[office]] >= height])
         batch = r.log.batch_at(height)
         effects.append(
-            Observe(QuorumReached(r.me, r.term, height, hexadecimal(batch.digest), interned(members), counted))
+            Observe(QuorumReached(r.me, r.term, height, hexadecimal(batch.digest), interned(members), counted_term))
         )
     # The notice leaves first: the followers need not wait until the leader has written the block.
     announce_commit(r, index, leadership.progress.values(), effects)
@@ -198,36 +198,40 @@ def _take_batches(r: Replica, leadership: Leadership, now: Micros, effects: list
             return
 
 
-def _publish(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
-    """Send the entries after index `before` to all followers, and persist them."""
-    if r.peers and _all_up_to_date(r, leadership, before):
-        _publish_to_all(r, leadership, before, now, effects)
+def _publish(r: Replica, leadership: Leadership, previous_last: int, now: Micros, effects: list[Effect]) -> None:
+    """Send the entries after index `previous_last` to all followers, and persist them."""
+    if r.peers and _all_up_to_date(r, leadership, previous_last):
+        _publish_to_all(r, leadership, previous_last, now, effects)
     else:
-        _publish_to_each(r, leadership, before, now, effects)
+        _publish_to_each(r, leadership, previous_last, now, effects)
 
 
-def _publish_to_all(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+def _publish_to_all(r: Replica, leadership: Leadership, previous_last: int, now: Micros, effects: list[Effect]) -> None:
     """Broadcast each new entry and persist them. All followers must be up to date."""
-    fresh = range(before + 1, r.log.last + 1)
-    effects.extend(Broadcast(_append_entries(r, index - 1, (r.log.entry_at(index),))) for index in fresh)
+    new_indexes = range(previous_last + 1, r.log.last + 1)
+    effects.extend(Broadcast(_append_entries(r, index - 1, (r.log.entry_at(index),))) for index in new_indexes)
     for follower in leadership.progress.values():
         follower.sent = r.log.last
         follower.next = r.log.last + 1
-    _persist_own_copy(r, leadership, before, now, effects)
+    _persist_own_copy(r, leadership, previous_last, now, effects)
 
 
-def _publish_to_each(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+def _publish_to_each(
+    r: Replica, leadership: Leadership, previous_last: int, now: Micros, effects: list[Effect]
+) -> None:
     """Send each follower the entries it lacks, and persist the new ones."""
     for follower in leadership.progress.values():
         if follower.replicating or not follower.waiting:
             replicate(r, leadership, follower, effects)
-    _persist_own_copy(r, leadership, before, now, effects)
+    _persist_own_copy(r, leadership, previous_last, now, effects)
 
 
-def _persist_own_copy(r: Replica, leadership: Leadership, before: int, now: Micros, effects: list[Effect]) -> None:
+def _persist_own_copy(
+    r: Replica, leadership: Leadership, previous_last: int, now: Micros, effects: list[Effect]
+) -> None:
     """Persist the new entries, then update the leader's own match index. A sole voter commits at once."""
-    entries = tuple(r.log.entry_at(index) for index in range(before + 1, r.log.last + 1))
-    effects.append(Persist(LogRecord(interned(before), entries)))
+    entries = tuple(r.log.entry_at(index) for index in range(previous_last + 1, r.log.last + 1))
+    effects.append(Persist(LogRecord(interned(previous_last), entries)))
     leadership.matches[leadership.my_index] = r.log.last
     if rules.is_quorum(r.my_bit, r.voters):
         advance_commit(r, leadership, now, effects)
@@ -237,10 +241,10 @@ def _append_entries(r: Replica, previous_index: int, entries: tuple[LogEntry, ..
     return AppendEntries(r.term, previous_index, r.log.term_at(previous_index), entries, r.commit)
 
 
-def _all_up_to_date(r: Replica, leadership: Leadership, before: int) -> bool:
-    """True when every follower was sent everything up to `before` and has room for more."""
+def _all_up_to_date(r: Replica, leadership: Leadership, previous_last: int) -> bool:
+    """True when every follower was sent everything up to `previous_last` and has room for more."""
     for follower in leadership.progress.values():
-        if not follower.replicating or follower.next != before + 1:
+        if not follower.replicating or follower.next != previous_last + 1:
             return False
     # The follower with the lowest match index has the fullest window.
     return _window_open(r, min(leadership.matches), r.log.last)
@@ -248,9 +252,9 @@ def _all_up_to_date(r: Replica, leadership: Leadership, before: int) -> bool:
 
 def _may_read_ledger(r: Replica, leadership: Leadership, follower: Progress) -> bool:
     """True if the follower replied recently and fewer than `max_ledger_readers` are being sent old blocks."""
-    active = [other for other in leadership.progress.values() if other.bit & leadership.active]
-    under_way = sum(other.waiting and other.next < r.log.first for other in active)
-    return follower in active and under_way < r.settings.max_ledger_readers
+    active = [peer for peer in leadership.progress.values() if peer.bit & leadership.active]
+    ledger_readers = sum(peer.waiting and peer.next < r.log.first for peer in active)
+    return follower in active and ledger_readers < r.settings.max_ledger_readers
 
 
 def _window_open(r: Replica, match: int, next_index: int) -> bool:

@@ -13,24 +13,24 @@ from ipchain.names import Micros, OfficeId
 from ipchain.trace import LeaderChosen, SteppedDown
 
 
-def become_follower(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | None, why: str) -> None:
+def become_follower(r: Replica, now: Micros, effects: list[Effect], leader: OfficeId | None, reason: str) -> None:
     """Become a follower of this leader, which may be unknown. The term does not change.
 
     The election timer keeps running: only a leader's message or a granted vote restarts it (paper, 5.2).
     """
     if r.leadership is not None:
-        step_down(r, now, effects, why)
+        step_down(r, now, effects, reason)
     r.role = "follower"
     r.leader = leader
 
 
 def enter_newer_term(
-    r: Replica, now: Micros, effects: list[Effect], term: int, leader: OfficeId | None, why: str
+    r: Replica, now: Micros, effects: list[Effect], term: int, leader: OfficeId | None, reason: str
 ) -> None:
     """Persist a newer term, without a vote, and become a follower (paper, 5.1)."""
     invariant(term > r.term, "raft.newer-term", term=term, held=r.term)
-    become_follower(r, now, effects, leader, why)
-    r.set_hard_state(effects, term, None, leader, why)
+    become_follower(r, now, effects, leader, reason)
+    r.set_hard_state(effects, term, None, leader, reason)
 
 
 def become_leader(r: Replica, now: Micros, effects: list[Effect]) -> None:
@@ -54,16 +54,16 @@ def become_leader(r: Replica, now: Micros, effects: list[Effect]) -> None:
     replication.append_no_op(r, leadership, now, effects)
 
 
-def step_down(r: Replica, now: Micros, effects: list[Effect], why: str) -> None:
+def step_down(r: Replica, now: Micros, effects: list[Effect], reason: str) -> None:
     """Step down within the term. Return proposed entries to the mempool, as the next leader may not have them."""
     leadership = r.leadership
-    invariant(r.role == "leader" and leadership is not None, "raft.only-a-leader-resigns", role=r.role, why=why)
+    invariant(r.role == "leader" and leadership is not None, "raft.only-a-leader-resigns", role=r.role, why=reason)
     if leadership is not None and leadership.transferee is not None:
         effects.append(CancelTimer(HANDOVER))
     r.role = "follower"
     r.leader = None
     r.leadership = None
     r.context.pending.take_back()
-    effects.append(Observe(SteppedDown(r.me, r.term, why)))
+    effects.append(Observe(SteppedDown(r.me, r.term, reason)))
     effects.extend((CancelTimer(HEARTBEAT), CancelTimer(BATCH), CancelTimer(QUORUM)))
     r.election_timer.restart(now, effects)

@@ -17,7 +17,7 @@ from ipchain.names import Micros, OfficeId
 
 
 def log_is_current(last_term: int, last_index: int, own_last_term: int, own_last_index: int) -> bool:
-    """True when the candidate's log is at least as up to date as one's own: later term, or same and not shorter.
+    """Return whether the candidate's log is at least as up to date as ours: a later term, or the same and no shorter.
 
     Source: Raft paper, section 5.4.1.
     """
@@ -54,16 +54,16 @@ def is_quorum(seats: int, voters: Voters) -> bool:
 
 
 def missing_from(log: Log, previous_index: int, entries: Sequence[LogEntry]) -> int:
-    """How many of the entries, from the first on, the log holds already: it is cut only where they differ.
+    """Count the leading entries that the log already has, so that it is truncated only where they differ.
 
-    A late or shorter message whose entries are all held changes nothing.
+    A late or shorter message whose entries are all stored changes nothing.
     Source: Raft paper, figure 2, AppendEntries receiver, steps 3 and 4. 0 <= result <= len(entries).
     """
     if previous_index == log.last:
         return 0
-    for held, entry in enumerate(entries):
-        if not log.holds(previous_index + 1 + held, entry.term):
-            return held
+    for offset, entry in enumerate(entries):
+        if not log.holds(previous_index + 1 + offset, entry.term):
+            return offset
     return len(entries)
 
 
@@ -75,7 +75,7 @@ def contradicts_committed(log: Log, commit: int, message: AppendEntries) -> bool
     if log.term_at(index) != message.previous_term:
         return True
     overlap = message.entries[: commit - index]
-    return bool(overlap) and any(log.term_at(index + 1 + step) != entry.term for step, entry in enumerate(overlap))
+    return bool(overlap) and any(log.term_at(index + 1 + offset) != entry.term for offset, entry in enumerate(overlap))
 
 
 def acknowledged_index(previous_index: int, count: int, commit: int) -> int:
@@ -114,9 +114,9 @@ def commit_by_counting(matches: Sequence[int], voters: Voters, commit: int, term
     `matches` includes the leader's last durable index. Entries of earlier terms commit only with a later one.
     Source: Raft paper, sections 5.3, 5.4.2 (figure 8) and 6.
     """
-    held = held_by_quorum(matches, voters)
-    if held > commit and log.term_at(held) == term:
-        return held
+    quorum_index = held_by_quorum(matches, voters)
+    if quorum_index > commit and log.term_at(quorum_index) == term:
+        return quorum_index
     return commit
 
 
@@ -157,8 +157,8 @@ def next_after_refusal(log: Log, match: int, previous_index: int, hint_index: in
 
     It always decreases and stays above `match`. Each step skips at least one term. Source: as `refusal_hint`.
     """
-    fitting = log.latest_not_above(hint_term, hint_index)
-    return max(match, min(fitting, previous_index - 1)) + 1
+    possible_match = log.latest_not_above(hint_term, hint_index)
+    return max(match, min(possible_match, previous_index - 1)) + 1
 
 
 def read_index(commit: int, first: int) -> int:
@@ -170,17 +170,17 @@ def read_index(commit: int, first: int) -> int:
     return max(commit, first)
 
 
-def answers_round(began: int, beat: int) -> bool:
-    """True when the answer to this heartbeat shows that we still led after the round of reads began.
+def answers_round(round_beat: int, beat: int) -> bool:
+    """Return whether a reply to heartbeat `beat` proves that we still led after the round of reads began.
 
-    Source: dissertation, section 6.4, step 2: the heartbeat is sent after the question.
+    Source: dissertation, section 6.4, step 2: the heartbeat is sent after the read request.
     """
-    return beat >= began
+    return beat >= round_beat
 
 
 def append_was_lost(expected: int, verified: int, match: int) -> bool:
-    """True when a follower answers a heartbeat without having what was sent at least one interval before it.
+    """Return whether a heartbeat reply shows that the follower lacks entries sent at least one interval earlier.
 
-    Source: own. The paper retries each call without end; here the heartbeat's answer says whether to.
+    Source: our design. The paper retries each call indefinitely; here the heartbeat reply decides whether to retry.
     """
     return verified < expected and match < expected

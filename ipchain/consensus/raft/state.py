@@ -85,9 +85,9 @@ class Replica:
         self.me: OfficeId = context.me
         self.offices: tuple[OfficeId, ...] = offices
         self.index_of: dict[OfficeId, int] = dict(zip(offices, range(len(offices)), strict=True))
-        mine = self.index_of[context.me]
-        self.peers: tuple[OfficeId, ...] = offices[:mine] + offices[mine + 1 :]
-        self.my_bit: int = 1 << mine
+        my_index = self.index_of[context.me]
+        self.peers: tuple[OfficeId, ...] = offices[:my_index] + offices[my_index + 1 :]
+        self.my_bit: int = 1 << my_index
         self.voters: Voters = Voters(membership.offices, (), self.index_of)
         self.role: Role = "follower"
         self.leader: OfficeId | None = None
@@ -123,8 +123,10 @@ class Replica:
         """
         if self.is_voter or self.voters.since <= self.commit:
             return self.is_voter
-        before = self._voters_since(*self.log.changes[-2]) if len(self.log.changes) > 1 else self._voters_since(0, None)
-        return bool(before.mask & self.my_bit)
+        previous_voters = (
+            self._voters_since(*self.log.changes[-2]) if len(self.log.changes) > 1 else self._voters_since(0, None)
+        )
+        return bool(previous_voters.mask & self.my_bit)
 
     def set_hard_state(
         self, effects: list[Effect], term: int, voted_for: OfficeId | None, leader: OfficeId | None, why: str
@@ -135,12 +137,12 @@ class Replica:
             if voted_for == self.voted_for:
                 return
             invariant(self.voted_for is None, "raft.one-vote-per-term", held=self.voted_for, asked=voted_for)
-        entered = term > self.term
+        is_new_term = term > self.term
         self.term = term
         self.voted_for = voted_for
         # Term and vote must survive a crash, together, or we could vote twice (Raft paper, 5.1 and 5.2).
         effects.append(Persist(HardState(term, voted_for)))
-        if entered:
+        if is_new_term:
             self.leader_match_index = 0
             self.out_of_order_appends.clear()
             effects.append(Observe(RoundEntered(self.me, term, leader, why)))
@@ -191,15 +193,17 @@ class Replica:
 
         Followers that keep up need only the entries that can be in flight, so only those stay in memory.
         """
-        kept, on_ledger = self.settings.kept_entries, min(self.commit, self.context.history.height)
-        self.log.evict(on_ledger - self.settings.max_in_flight_entries)
-        if on_ledger - self.log.first >= 2 * kept:
-            self.log.compact(on_ledger - kept)
-        self._compact_at: Height = min(self.log.first + 2 * kept, self.log.evicted + _evict_after(self.settings))
+        kept_entries, ledger_height = self.settings.kept_entries, min(self.commit, self.context.history.height)
+        self.log.evict(ledger_height - self.settings.max_in_flight_entries)
+        if ledger_height - self.log.first >= 2 * kept_entries:
+            self.log.compact(ledger_height - kept_entries)
+        self._compact_at: Height = min(
+            self.log.first + 2 * kept_entries, self.log.evicted + _evict_after(self.settings)
+        )
 
     def _recover(self, records: Sequence[Record]) -> None:
         """Replay the durable records in write order."""
-        in_flight, after = self.settings.max_in_flight_entries, _evict_after(self.settings)
+        in_flight, eviction_threshold = self.settings.max_in_flight_entries, _evict_after(self.settings)
         for record in records:
             match record:
                 case HardState():
@@ -207,7 +211,7 @@ class Replica:
                     self.term, self.voted_for = record.term, record.voted_for
                 case LogRecord():
                     self.log.extend(record.previous_index, record.entries, floor=0)
-                    if self.log.last - self.log.evicted >= after:
+                    if self.log.last - self.log.evicted >= eviction_threshold:
                         self.log.evict(min(self.log.last, self.context.history.height) - in_flight)
                 case _:
                     invariant(holds=False, code="raft.known-record", kind=type(record).__name__)

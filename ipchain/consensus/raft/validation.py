@@ -10,7 +10,7 @@ _LARGEST = messages.LARGEST_NUMBER
 
 
 def check_candidacy(message: messages.PreVote | messages.RequestVote | messages.ClaimLead) -> str | None:
-    """A term from 1 on, and a log that ends in an earlier one."""
+    """Require a term of at least 1, and a log that ends in an earlier term."""
     if not (_number(message.term) and _number(message.last_index) and _number(message.last_term)):
         return reasons.OUT_OF_RANGE
     if not message.last_term < message.term or (message.last_index == 0) != (message.last_term == 0):
@@ -19,29 +19,29 @@ def check_candidacy(message: messages.PreVote | messages.RequestVote | messages.
 
 
 def check_stand_now(message: messages.StandNow) -> str | None:
-    """A term from 1 on."""
+    """Require a term of at least 1."""
     return None if _number(message.term) and message.term >= 1 else reasons.OUT_OF_RANGE
 
 
 def check_read_index(message: messages.ReadIndex) -> str | None:
-    """Two numbers, the term from 1 on."""
+    """Require a term of at least 1 and a read number in range."""
     return None if _number(message.term) and message.term >= 1 and _number(message.number) else reasons.OUT_OF_RANGE
 
 
 def check_read_index_reply(message: messages.ReadIndexReply) -> str | None:
-    """Three numbers, the term from 1 on."""
+    """Require a term of at least 1, and a read number and index in range."""
     if _number(message.term) and message.term >= 1 and _number(message.number) and _number(message.index):
         return None
     return reasons.OUT_OF_RANGE
 
 
 def check_ledger_wanted(message: messages.LedgerWanted) -> str | None:
-    """Two numbers, the term from 1 on."""
+    """Require a term of at least 1 and a height in range."""
     return None if _number(message.term) and message.term >= 1 and _number(message.height) else reasons.OUT_OF_RANGE
 
 
 def check_vote_reply(message: messages.PreVoteReply | messages.RequestVoteReply) -> str | None:
-    """A term and a yes or no."""
+    """Require a term in range and a boolean answer."""
     if not _number(message.term) or type(message.granted) is not bool:
         return reasons.OUT_OF_RANGE
     return None
@@ -49,10 +49,15 @@ def check_vote_reply(message: messages.PreVoteReply | messages.RequestVoteReply)
 
 def check_append_entries(message: messages.AppendEntries) -> str | None:
     """Entry terms must not decrease, and must lie between the previous term and the message's term."""
-    highest, place, term, commit = message.term, message.previous_index, message.previous_term, message.commit
-    if not _four_numbers(highest, place, term, commit):
+    leader_term, previous_index, term, commit = (
+        message.term,
+        message.previous_index,
+        message.previous_term,
+        message.commit,
+    )
+    if not _four_numbers(leader_term, previous_index, term, commit):
         return reasons.OUT_OF_RANGE
-    if highest < 1 or (place == 0) != (term == 0):
+    if leader_term < 1 or (previous_index == 0) != (term == 0):
         return reasons.OUT_OF_RANGE
     if type(message.entries) is not tuple:
         return reasons.MALFORMED_ENTRIES
@@ -64,16 +69,16 @@ def check_append_entries(message: messages.AppendEntries) -> str | None:
         if entry.term < term or entry.term < 1:
             return reasons.MALFORMED_ENTRIES
         term = entry.term
-    return reasons.MALFORMED_ENTRIES if term > highest else None
+    return reasons.MALFORMED_ENTRIES if term > leader_term else None
 
 
 def check_append_accepted(message: messages.AppendAccepted) -> str | None:
-    """Two numbers."""
+    """Require a term and a match index in range."""
     return None if _number(message.term) and _number(message.match) else reasons.OUT_OF_RANGE
 
 
 def check_append_refused(message: messages.AppendRefused) -> str | None:
-    """Four numbers, with a hint not above the refused index."""
+    """Require all fields in range, and a hint that is not above the refused index."""
     if not (_number(message.term) and _number(message.previous_index)):
         return reasons.OUT_OF_RANGE
     if not (_number(message.hint_index) and _number(message.hint_term)):
@@ -82,14 +87,14 @@ def check_append_refused(message: messages.AppendRefused) -> str | None:
 
 
 def check_heartbeat(message: messages.Heartbeat) -> str | None:
-    """Four numbers, the term from 1 on."""
+    """Require all fields in range, and a term of at least 1."""
     if not _four_numbers(message.term, message.beat, message.commit, message.expected):
         return reasons.OUT_OF_RANGE
     return None if message.term >= 1 else reasons.OUT_OF_RANGE
 
 
 def check_heartbeat_reply(message: messages.HeartbeatReply) -> str | None:
-    """Four numbers."""
+    """Require all fields in range."""
     if _four_numbers(message.term, message.beat, message.expected, message.verified):
         return None
     return reasons.OUT_OF_RANGE

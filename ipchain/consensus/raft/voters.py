@@ -42,8 +42,8 @@ class Voters:
         self.since: Final = since
         self.groups: Final = tuple(_group(group, index_of) for group in groups_of(offices, outgoing))
         self.everyone: Final = sorted({*offices, *outgoing} if outgoing else offices)
-        plain = len(self.groups) == 1 and len(self.offices) == len(index_of)
-        self.simple_quorum: Final = self.groups[0].needed if plain else 0
+        all_offices_vote = len(self.groups) == 1 and len(self.offices) == len(index_of)
+        self.simple_quorum: Final = self.groups[0].needed if all_offices_vote else 0
         self.mask: Final = self.groups[0].mask | self.groups[-1].mask
 
 

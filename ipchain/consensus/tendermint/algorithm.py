@@ -50,14 +50,14 @@ NIL_NAME: Final = "nil"
 PHASES: Final[Mapping[type[Proposal | Vote], str]] = {Proposal: PROPOSAL, Prevote: PREVOTE, Precommit: PRECOMMIT}
 
 
-def cast(me: OfficeId, said: Proposal | Vote) -> Observe:
-    """The trace event for a vote of this office."""
-    choice = NIL_NAME if said.digest == NIL else hexadecimal(said.digest)
-    return Observe(VoteCast(me, PHASES[type(said)], said.round, said.height, choice))
+def cast(me: OfficeId, message: Proposal | Vote) -> Observe:
+    """Build the trace event for a proposal or vote of this office."""
+    choice = NIL_NAME if message.digest == NIL else hexadecimal(message.digest)
+    return Observe(VoteCast(me, PHASES[type(message)], message.round, message.height, choice))
 
 
 class Algorithm:
-    """The rules, over one validator's state."""
+    """Applies the rules of Algorithm 1 to one validator's state."""
 
     __slots__ = ("_message_log", "_rules", "_state")
 
@@ -83,14 +83,14 @@ class Algorithm:
 
     # ---- lines 11 to 21: a round begins ---------------------------------------------------------
 
-    def start_round(self, round_: int, why: str, out: list[Effect]) -> None:
-        """StartRound(round). Timeouts of the round before mean nothing any more (lines 58, 62, 66)."""
+    def start_round(self, round_: int, reason: str, out: list[Effect]) -> None:
+        """StartRound(round): enter the round, and cancel the previous round's timeouts (lines 58, 62, 66)."""
         state = self._state
         self._abstain_until(round_, out)
-        self._leave_turn(why, out)
+        self._leave_turn(reason, out)
         state.timeouts.forget(timeouts.PROPOSE, timeouts.PREVOTE, timeouts.PRECOMMIT)
         state.begin_round(round_)
-        self.trace_round(why, out)
+        self.trace_round(reason, out)
         valid = state.valid
         if valid is not None and valid.polka.round == round_ - 1:
             # The paper's gossip would spread these votes. The next proposer needs them to learn the value that others
@@ -111,27 +111,27 @@ class Algorithm:
                 self.prevote(NIL, out)
             if state.step is Step.PREVOTE:
                 self._abstain(out)
-            following = max(state.round + 1, round_ - ROUNDS_KEPT)
-            if following >= round_:
+            next_round = max(state.round + 1, round_ - ROUNDS_KEPT)
+            if next_round >= round_:
                 return
-            state.begin_round(following)
+            state.begin_round(next_round)
 
-    def trace_round(self, why: str, out: list[Effect]) -> None:
+    def trace_round(self, reason: str, out: list[Effect]) -> None:
         """Record the round and its proposer in the trace. Only the proposer records round 0."""
         state = self._state
         proposes = state.proposer == state.me
-        if state.round > 0 or (proposes and why == TURN_OVER):
-            out.append(Observe(RoundEntered(state.me, state.rotation.turn(state.round), state.proposer, why)))
+        if state.round > 0 or (proposes and reason == TURN_OVER):
+            out.append(Observe(RoundEntered(state.me, state.rotation.turn(state.round), state.proposer, reason)))
         if proposes:
             out.append(Observe(LeaderChosen(state.me, state.rotation.turn(state.round))))
 
-    def _leave_turn(self, why: str, out: list[Effect]) -> None:
+    def _leave_turn(self, reason: str, out: list[Effect]) -> None:
         state = self._state
         if state.proposer == state.me:
-            out.append(Observe(SteppedDown(state.me, state.rotation.turn(state.round), why)))
+            out.append(Observe(SteppedDown(state.me, state.rotation.turn(state.round), reason)))
 
     def propose(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 14 to 19: the proposer sends what is valid, else something new, as soon as there is something."""
+        """Lines 14 to 19: as proposer, send the valid value, or else a new one as soon as there is one."""
         state = self._state
         if state.proposer != state.me or state.current_round.proposal is not None:
             return False
@@ -143,10 +143,10 @@ class Algorithm:
                 if not state.timeouts.is_set(timeouts.BLOCK):
                     state.timeouts.schedule(timeouts.BLOCK, now, pause_us, out)
                 return False
-            fresh = self._fresh_value(now)
-            if fresh is None:
+            new_batch = self._fresh_value(now)
+            if new_batch is None:
                 return False
-            polka, batch = None, fresh
+            polka, batch = None, new_batch
         self._send_proposal(batch, polka, out)
         return True
 
@@ -194,7 +194,7 @@ class Algorithm:
         return True
 
     def upon_proposal_with_polka(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 28 to 33: a quorum prevoted for it in an earlier round, not before this validator's lock."""
+        """Lines 28 to 33: prevote for a value with an earlier polka, unless a later lock is on another value."""
         state = self._state
         round_ = state.current_round
         proposal = round_.proposal
@@ -238,7 +238,7 @@ class Algorithm:
         return True
 
     def upon_polka(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 36 to 43: a quorum voted for the proposal: lock it and precommit; in any case it is valid."""
+        """Lines 36 to 43: a polka makes its value valid. In the prevote step, also lock it and precommit."""
         state = self._state
         round_ = state.current_round
         polka = round_.prevotes.certificate
@@ -288,11 +288,11 @@ class Algorithm:
             state.asks += 1
             voters = certificate.signers if certificate.signers != (state.me,) else state.validators.offices
             others = [office for office in voters if office != state.me]
-            begin, asked = state.asks % len(others), 0
-            for office in others[begin:] + others[:begin]:
-                if asked >= state.validators.weak:
+            start, asked_power = state.asks % len(others), 0
+            for office in others[start:] + others[:start]:
+                if asked_power >= state.validators.weak:
                     break
-                asked += state.validators.power[state.validators.seat_of[office]]
+                asked_power += state.validators.power[state.validators.seat_of[office]]
                 out.append(Send(office, BodyWanted(state.height, digest)))
         return batch
 
@@ -320,13 +320,13 @@ class Algorithm:
         batch = self._body_of(certificate, out)
         if batch is None:
             return False
-        name = hexadecimal(certificate.digest)
-        out.append(Observe(QuorumReached(state.me, certificate.round, state.height, name, certificate.signers)))
+        digest_hex = hexadecimal(certificate.digest)
+        out.append(Observe(QuorumReached(state.me, certificate.round, state.height, digest_hex, certificate.signers)))
         self.decide(batch, certificate, out)
         return True
 
     def decide(self, batch: Batch, certificate: CommitCertificate, out: list[Effect]) -> None:
-        """Lines 50 to 54: this is the decision; go on with the next height."""
+        """Lines 50 to 54: commit the decided batch, and begin the next height."""
         state = self._state
         pending = state.seat.pending
         if state.offered not in {None, certificate.digest}:
@@ -335,29 +335,31 @@ class Algorithm:
         # The office updates its mempool only when it executes the commit, and the next proposal may come first.
         pending.hand_out(batch)
         out.append(Commit(state.height, batch, certificate))
-        why = TURN_OVER if certificate.round == state.round else "overtaken"
-        self._leave_turn(why, out)
+        reason = TURN_OVER if certificate.round == state.round else "overtaken"
+        self._leave_turn(reason, out)
         state.previous_time = batch.proposed_at
         decided_in = state.rounds.get(certificate.round)
         if decided_in is not None and decided_in.proposal is not None and decided_in.proposal.polka is None:
             state.usual_us = decided_in.took_us
         state.timeouts.forget(timeouts.PROPOSE, timeouts.PREVOTE, timeouts.PRECOMMIT, timeouts.BLOCK)
         state.begin_height(state.height + 1)
-        self.trace_round(why, out)
+        self.trace_round(reason, out)
 
     def upon_later_round(self, now: Micros, out: list[Effect]) -> bool:
-        """Lines 55 and 56: members with a third of the power are further: a correct one is among them."""
+        """Lines 55 and 56: skip to a round that over a third of the power, and so a correct member, has reached."""
         state = self._state
         if state.highest <= state.round:
             return False
-        ahead = sorted(zip(state.latest, state.validators.power, strict=True), reverse=True)
-        heard = accumulate(power for _, power in ahead)
-        reached = next(
-            round_ for (round_, _), power in zip(ahead, heard, strict=True) if power >= state.validators.weak
+        rounds_and_powers = sorted(zip(state.latest, state.validators.power, strict=True), reverse=True)
+        cumulative_powers = accumulate(power for _, power in rounds_and_powers)
+        reached_round = next(
+            round_
+            for (round_, _), power in zip(rounds_and_powers, cumulative_powers, strict=True)
+            if power >= state.validators.weak
         )
-        if reached <= state.round:
+        if reached_round <= state.round:
             return False
-        self.start_round(reached, "others are further", out)
+        self.start_round(reached_round, "others are further", out)
         return True
 
     # ---- lines 57 to 67: timeouts ---------------------------------------------------------------

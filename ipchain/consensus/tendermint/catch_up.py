@@ -36,7 +36,7 @@ from ipchain.consensus.tendermint.votes import STRUCK, Round
 from ipchain.names import Height, Micros, OfficeId
 
 EARLY_PER_MEMBER: Final = 16
-"""Messages of the next height kept for one member until that height begins here."""
+"""The maximum number of messages buffered per member until the next height begins here."""
 
 OVERRULED: Final = "a quorum decided otherwise than this ledger says"
 
@@ -67,7 +67,7 @@ class CatchUpSession:
         """The height each member is deciding, where that is above ours."""
         self._early: dict[OfficeId, list[OfHeight]] = {}
         self.waiting: dict[Height, tuple[OfficeId, Decided]] = {}
-        """Fetched decisions that are not taken yet."""
+        """Fetched decisions that have not been applied yet."""
         self.asked: OfficeId | None = None
         self._asked_from: Height = 0
         self._mark: tuple[Height, int, Step] | None = None
@@ -78,9 +78,9 @@ class CatchUpSession:
     def watch(self, now: Micros, out: list[Effect]) -> None:
         """Restart the repair timer after each step, while work is pending."""
         state = self._state
-        mark = (state.height, state.round, state.step)
-        if mark != self._mark:
-            self._mark = mark
+        position = (state.height, state.round, state.step)
+        if position != self._mark:
+            self._mark = position
             self._repeats = 0
         elif state.timeouts.is_set(timeouts.REPAIR) or (state.is_idle and not self._is_behind()):
             return
@@ -89,7 +89,7 @@ class CatchUpSession:
         )
 
     def on_repair_timer(self, now: Micros, out: list[Effect]) -> None:
-        """Nothing changed for a while: ask everyone, unless there is nothing to decide."""
+        """Ask all peers for help after a period without progress, unless there is nothing to decide."""
         state = self._state
         if state.is_idle and not self._is_behind():
             return
@@ -139,20 +139,23 @@ class CatchUpSession:
                 for number in sorted({message.round, state.round}):
                     round_ = state.rounds.get(number)
                     if round_ is not None:
-                        knows = message.knows and number == message.round
-                        out.extend(Send(sender, said) for said in self.own_messages(round_, with_proposal=not knows))
+                        has_proposal = message.knows and number == message.round
+                        out.extend(
+                            Send(sender, own_message)
+                            for own_message in self.own_messages(round_, with_proposal=not has_proposal)
+                        )
 
     def own_messages(self, round_: Round, *, with_proposal: bool) -> list[Proposal | Vote]:
         """This office's messages of a round, in order."""
         state = self._state
-        said: list[Proposal | Vote] = []
+        messages: list[Proposal | Vote] = []
         if state.my_seat is None:
-            return said
+            return messages
         if with_proposal and round_.proposal is not None and state.rotation.proposer(round_.number) == state.me:
-            said.append(round_.proposal)
+            messages.append(round_.proposal)
         votes = (round_.prevotes.held[state.my_seat], round_.precommits.held[state.my_seat])
-        said.extend(vote for vote in votes if vote is not None and vote.digest != STRUCK)
-        return said
+        messages.extend(vote for vote in votes if vote is not None and vote.digest != STRUCK)
+        return messages
 
     def on_body_wanted(self, now: Micros, sender: OfficeId, message: BodyWanted, out: list[Effect]) -> None:
         """Send the requested body; for a decided height, send the decision."""
@@ -181,9 +184,9 @@ class CatchUpSession:
         state = self._state
         if message.height <= state.height:
             return
-        held = self._early.setdefault(sender, [])
-        if message.height == state.height + 1 and len(held) < EARLY_PER_MEMBER:
-            held.append(message)
+        buffered = self._early.setdefault(sender, [])
+        if message.height == state.height + 1 and len(buffered) < EARLY_PER_MEMBER:
+            buffered.append(message)
             self._claims.setdefault(sender, message.height)
             return
         state.refuse(sender, message, refusals.HEIGHT_AHEAD, out)
@@ -195,14 +198,14 @@ class CatchUpSession:
         if not self._early:
             return []
         height = self._state.height
-        kept = [
+        ready = [
             (sender, message)
             for sender in sorted(self._early)
             for message in self._early[sender]
             if message.height == height
         ]
         self._early.clear()
-        return kept
+        return ready
 
     # ---- fetching -------------------------------------------------------------------------------
 
@@ -225,25 +228,25 @@ class CatchUpSession:
 
     def on_catch_up_timer(self, now: Micros, out: list[Effect]) -> None:
         """Handle a request that timed out: discard that member's status and ask the next one."""
-        asked, self.asked = self.asked, None
-        assert asked is not None, "the timer runs as long as a question is open"
-        self._claims.pop(asked, None)
-        self._fetch_from_next(asked, now, out)
+        silent_peer, self.asked = self.asked, None
+        assert silent_peer is not None, "the timer runs as long as a question is open"
+        self._claims.pop(silent_peer, None)
+        self._fetch_from_next(silent_peer, now, out)
 
     def _fetch_from_next(self, after: OfficeId, now: Micros, out: list[Effect]) -> None:
-        """Ask the next office ahead, in the order of codes, beginning behind `after`."""
+        """Ask the next office that is ahead, in the order of office codes, starting after `after`."""
         ahead = sorted(office for office, claimed in self._claims.items() if claimed > self._state.height)
         if ahead:
             self._fetch(next((office for office in ahead if office > after), ahead[0]), now, out)
 
-    def on_progress(self, now: Micros, asked: OfficeId, out: list[Effect]) -> None:
+    def on_progress(self, now: Micros, peer: OfficeId, out: list[Effect]) -> None:
         """After progress, request the next page from the member that was asked, or finish."""
         height = self._state.height
-        if self._claims.get(asked, 0) <= height:
+        if self._claims.get(peer, 0) <= height:
             self.asked = None
             self._state.timeouts.forget(timeouts.CATCH_UP)
         elif height >= self._asked_from + PAGE:
-            self._fetch(asked, now, out)
+            self._fetch(peer, now, out)
 
     def on_catch_up(self, now: Micros, sender: OfficeId, message: CatchUp, out: list[Effect]) -> None:
         """Send a lagging peer a page of decisions."""
@@ -252,8 +255,8 @@ class CatchUpSession:
             return
         self._give_decisions(sender, message.first, PAGE, out)
 
-    def _give_decisions(self, to: OfficeId, first: Height, most: int, out: list[Effect]) -> None:
-        for height, batch, proof in page(self._state.seat.history, first, most):
+    def _give_decisions(self, to: OfficeId, first: Height, max_count: int, out: list[Effect]) -> None:
+        for height, batch, proof in page(self._state.seat.history, first, max_count):
             assert isinstance(proof, CommitCertificate)
             out.append(Send(to, Decided(height, batch, proof)))
 
@@ -271,9 +274,9 @@ class CatchUpSession:
             self.waiting[height] = (sender, message)
 
     def take_decided(self, now: Micros, out: list[Effect]) -> None:
-        """Take the decision of this height, if it is here and the office has executed the one before."""
+        """Apply the fetched decision of this height, if the office has executed the previous block."""
         state = self._state
-        self.waiting = {height: given for height, given in self.waiting.items() if height >= state.height}
+        self.waiting = {height: fetched for height, fetched in self.waiting.items() if height >= state.height}
         if state.height not in self.waiting:
             return
         if state.knows_next_members:
@@ -299,13 +302,20 @@ class CatchUpSession:
         state = self._state
         if message.height > state.seat.history.height:
             return
-        ours, proof = state.seat.history.decision(message.height)
-        theirs = message.certificate
+        local_batch, proof = state.seat.history.decision(message.height)
+        received = message.certificate
         members = Validators(state.seat.roster.at(message.height - 1))
-        if ours.digest == theirs.digest or not certificate_holds(theirs, members, state.seat.verifier):
+        if local_batch.digest == received.digest or not certificate_holds(received, members, state.seat.verifier):
             return
         assert isinstance(proof, CommitCertificate)
-        if proof.round == theirs.round:
-            for liar in sorted(set(proof.signers) & set(theirs.signers)):
-                state.accuse(liar, "precommit", theirs.height, theirs.round, (ours.digest, theirs.digest), out)
+        if proof.round == received.round:
+            for double_signer in sorted(set(proof.signers) & set(received.signers)):
+                state.accuse(
+                    double_signer,
+                    "precommit",
+                    received.height,
+                    received.round,
+                    (local_batch.digest, received.digest),
+                    out,
+                )
         state.halt(OVERRULED, out)

@@ -18,8 +18,8 @@ def verify_decision(
     certificate: CommitCertificate, height: Height, batch: Digest, membership: Membership, verifier: Verifier
 ) -> bool:
     """True when more than two thirds of these members' power committed exactly this batch at this height."""
-    is_about_it = certificate.height == height and certificate.digest == batch
-    return is_about_it and certificate_holds(certificate, Validators(membership), verifier)
+    matches_block = certificate.height == height and certificate.digest == batch
+    return matches_block and certificate_holds(certificate, Validators(membership), verifier)
 
 
 def certificate_holds(

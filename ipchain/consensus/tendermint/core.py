@@ -93,21 +93,21 @@ class TendermintCore:
     def request(self, now: Micros) -> Sequence[Effect]:
         """Handle new entries in the mempool: propose them, or start waiting for a proposal."""
         state = self._state
-        awaits = state.proposer != state.me and state.timeouts.is_set(timeouts.PROPOSE)
-        if state.halted or awaits or state.step is not Step.PROPOSE:
+        awaits_proposal = state.proposer != state.me and state.timeouts.is_set(timeouts.PROPOSE)
+        if state.halted or awaits_proposal or state.step is not Step.PROPOSE:
             return NOTHING
         return self._settled(now, [])
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start. After a restart, resend the last messages and ask for missed decisions."""
         state = self._state
-        again = bool(state.seat.recovered) or state.height > 1
+        is_restart = bool(state.seat.recovered) or state.height > 1
         out: list[Effect] = [next_status(state.settings.status_interval_us, state.seat.dice)]
-        self._algorithm.trace_round("restart" if again else "start", out)
-        if again:
+        self._algorithm.trace_round("restart" if is_restart else "start", out)
+        if is_restart:
             # A crash may have come after the record, but before the message and its event.
-            for said in self._catch_up.own_messages(state.current_round, with_proposal=True):
-                out += (cast(state.me, said), Broadcast(said))
+            for message in self._catch_up.own_messages(state.current_round, with_proposal=True):
+                out += (cast(state.me, message), Broadcast(message))
             self._catch_up.ask(out)
             self._message_log.count_own(out)
         return self._settled(now, out)
@@ -187,28 +187,28 @@ class TendermintCore:
         return out or NOTHING
 
     def _await_proposal(self, now: Micros, out: list[Effect]) -> None:
-        """Line 21. In the first round the proposer may first have to wait itself."""
+        """Schedule the propose timeout (line 21). In round 0 it includes the rest of the block interval."""
         state = self._state
         self._is_timed_early = not state.knows_next_members
         wait_us = timeouts.propose_wait_us(state.round, state.settings)
         state.timeouts.schedule(timeouts.PROPOSE, now, state.pause_us(now) + wait_us, out)
 
     def _proposal_is_late(self, now: Micros, out: list[Effect]) -> None:
-        """Line 57, provided that an entry has waited for the whole timeout."""
+        """Run the propose timeout (line 57), provided that an entry has waited for the whole timeout."""
         state = self._state
         is_untouched = state.current_round.is_untouched
         # The network may have been idle until just now, when a vote overtook the proposal.
         is_overtaken = self._is_timed_early and any(
-            one and one.digest != NIL for one in state.current_round.prevotes.held
+            vote and vote.digest != NIL for vote in state.current_round.prevotes.held
         )
         if state.round == 0 and (is_untouched or is_overtaken):
-            since = state.seat.pending.oldest_since()
-            if since is None and is_untouched:
+            waiting_since = state.seat.pending.oldest_since()
+            if waiting_since is None and is_untouched:
                 return
             self._is_timed_early = is_untouched
-            since = now if since is None else since
+            waiting_since = now if waiting_since is None else waiting_since
             wait_us = timeouts.propose_wait_us(0, state.settings)
-            left_us = max(since, state.previous_time + state.settings.block_interval_us) + wait_us - now
+            left_us = max(waiting_since, state.previous_time + state.settings.block_interval_us) + wait_us - now
             if left_us > 0:
                 state.timeouts.schedule(timeouts.PROPOSE, now, min(left_us, wait_us), out)
                 return

@@ -44,25 +44,25 @@ class MessageLog:
     # ---- votes ----------------------------------------------------------------------------------
 
     def on_vote(self, now: Micros, sender: OfficeId, message: Vote, out: list[Effect]) -> None:
-        """PREVOTE or PRECOMMIT."""
+        """Count a member's first PREVOTE or PRECOMMIT, and check a different second one for equivocation."""
         round_ = self._round_of(sender, message, out)
         if round_ is None:
             return
         seat = self._state.validators.seat_of[sender]
-        ballot = round_.prevotes if type(message) is Prevote else round_.precommits
-        held = ballot.held[seat]
-        if held is None:
+        vote_set = round_.prevotes if type(message) is Prevote else round_.precommits
+        first_vote = vote_set.held[seat]
+        if first_vote is None:
             self.count(round_, seat, message, out)
-        elif held.digest not in {message.digest, STRUCK}:
-            self._check_equivocation(sender, held, message, out)
+        elif first_vote.digest not in {message.digest, STRUCK}:
+            self._check_equivocation(sender, first_vote, message, out)
 
     def count(self, round_: Round, seat: int, vote: Vote, out: list[Effect]) -> None:
         """Count a member's first vote, and check for a quorum if one is possible."""
-        ballot = round_.prevotes if type(vote) is Prevote else round_.precommits
-        ballot.held[seat] = vote
-        ballot.left -= self._state.validators.power[seat]
-        if ballot.left <= 0:
-            self._weigh(ballot, round_.number, out)
+        vote_set = round_.prevotes if type(vote) is Prevote else round_.precommits
+        vote_set.held[seat] = vote
+        vote_set.left -= self._state.validators.power[seat]
+        if vote_set.left <= 0:
+            self._weigh(vote_set, round_.number, out)
 
     def count_own(self, out: list[Effect]) -> None:
         """Recount this office's votes after a restart, since it may be a quorum alone."""
@@ -70,36 +70,36 @@ class MessageLog:
         seat, round_ = state.my_seat, state.current_round
         if seat is None or state.validators.power[seat] < state.validators.quorum:
             return
-        for ballot in (round_.prevotes, round_.precommits):
-            if ballot.held[seat] is not None:
-                self._weigh(ballot, round_.number, out)
+        for vote_set in (round_.prevotes, round_.precommits):
+            if vote_set.held[seat] is not None:
+                self._weigh(vote_set, round_.number, out)
 
-    def _weigh(self, ballot: VoteSet, round_: int, out: list[Effect]) -> None:
+    def _weigh(self, vote_set: VoteSet, round_: int, out: list[Effect]) -> None:
         # A forged signature takes a vote away from its value, so they are weighed again.
-        while (value := ballot.weigh(self._state.validators)) is not None:
-            if self._certify(ballot, round_, value, out):
+        while (value := vote_set.weigh(self._state.validators)) is not None:
+            if self._certify(vote_set, round_, value, out):
                 break
-        if type(ballot.certificate) is CommitCertificate:
-            self._state.decision = ballot.certificate
+        if type(vote_set.certificate) is CommitCertificate:
+            self._state.decision = vote_set.certificate
 
-    def _certify(self, ballot: VoteSet, round_: int, value: Digest, out: list[Effect]) -> bool:
-        """Make the votes for this value a certificate and return True, or strike out those with a wrong signature."""
+    def _certify(self, vote_set: VoteSet, round_: int, value: Digest, out: list[Effect]) -> bool:
+        """Build a certificate from the votes for this value and return True, or invalidate the forged votes."""
         state = self._state
-        by_seat = ballot.votes_for(value)
+        by_seat = vote_set.votes_for(value)
         votes = list(filter(None, by_seat))
         kind = type(votes[0])
         statement = vote_statement(PREVOTE if kind is Prevote else PRECOMMIT, state.height, round_, value)
         signers = tuple(compress(state.validators.offices, by_seat))
         signatures = tuple(map(_signature_of, votes))
         forged = state.seat.verifier.about(state.height).forged(PURPOSE, statement, signers, signatures)
-        for place in forged:
-            office, vote = signers[place], votes[place]
-            ballot.held[state.validators.seat_of[office]] = kind(vote.height, vote.round, STRUCK, Signature(b""))
+        for index in forged:
+            office, vote = signers[index], votes[index]
+            vote_set.held[state.validators.seat_of[office]] = kind(vote.height, vote.round, STRUCK, Signature(b""))
             state.refuse(office, vote, refusals.BAD_SIGNATURE, out)
         if not forged:
             certificate = Polka if kind is Prevote else CommitCertificate
-            ballot.certificate = certificate(state.height, round_, value, signers, signatures)
-            ballot.left = SETTLED
+            vote_set.certificate = certificate(state.height, round_, value, signers, signatures)
+            vote_set.left = SETTLED
         return not forged
 
     def _check_equivocation(self, sender: OfficeId, first: Vote, second: Vote, out: list[Effect]) -> None:
@@ -138,19 +138,19 @@ class MessageLog:
     # ---- proposals ------------------------------------------------------------------------------
 
     def on_proposal(self, now: Micros, sender: OfficeId, message: Proposal, out: list[Effect]) -> None:
-        """PROPOSAL: the first of a round's proposer counts, if it is signed and its proof holds."""
+        """Accept the first PROPOSAL of a round's proposer, if its signature and its polka are valid."""
         state = self._state
         round_ = self._round_of(sender, message, out)
         if round_ is None:
             return
-        held = round_.proposal
-        if held is not None and held.digest == message.digest:
+        first_proposal = round_.proposal
+        if first_proposal is not None and first_proposal.digest == message.digest:
             return
         refusal = self._refusal(sender, message)
         if refusal:
             state.refuse(sender, message, refusal, out)
-        elif held is not None:
-            state.accuse(sender, PROPOSAL, message.height, message.round, (held.digest, message.digest), out)
+        elif first_proposal is not None:
+            state.accuse(sender, PROPOSAL, message.height, message.round, (first_proposal.digest, message.digest), out)
         else:
             round_.proposal = message
             round_.took_us = now - message.batch.proposed_at
@@ -163,8 +163,8 @@ class MessageLog:
                 block_size=state.settings.block_size,
             )
             # A proposal that is untimely here may be timely for a quorum.
-            sound = round_.fault in {"", refusals.WRONG_TIME}
-            if sound and not self.keep_body(message.digest, message.batch):
+            may_be_valid = round_.fault in {"", refusals.WRONG_TIME}
+            if may_be_valid and not self.keep_body(message.digest, message.batch):
                 round_.fault = refusals.UNACCEPTABLE
             if round_.fault:
                 state.refuse(sender, message, round_.fault, out)
@@ -200,7 +200,7 @@ class MessageLog:
             earlier.prevotes.certificate = polka
 
     def keep_body(self, digest: Digest, batch: Batch) -> bool:
-        """Hold a valid value of this height. The digest leaves signatures of entries out, so they are checked."""
+        """Store a value of this height. Return False if its entries are unacceptable; the digest omits signatures."""
         state = self._state
         if digest not in state.bodies:
             if not state.seat.pending.acceptable(batch, state.height):

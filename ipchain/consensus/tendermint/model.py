@@ -106,7 +106,7 @@ def _signers(proof: CommitCertificate) -> tuple[OfficeId, ...]:
 
 
 def _next_epoch(_settings: TendermintSettings, height: Height) -> Height:
-    """Two blocks later: a validator may begin the next one before its office has executed this one."""
+    """Start the next epoch two blocks later: a validator may begin a height before its office has executed the last."""
     return height + 2
 
 

@@ -19,11 +19,11 @@ from ipchain.names import Height, OfficeId
 Priorities = tuple[int, ...]
 
 ERA_TURNS: Final = 1_000_000
-"""By how much the numbers of turns jump when the members change, so that no number has two proposers."""
+"""Turn numbers jump by this much when the members change, so that no number has two proposers."""
 
 
 def next_turn(priorities: Priorities, powers: Sequence[int]) -> tuple[int, Priorities]:
-    """The seat that proposes next, and the priorities afterwards. Of equals the lowest seat goes first."""
+    """Return the seat that proposes next, and the new priorities. The lowest seat wins a tie."""
     raised = list(map(add, priorities, powers))
     seat = raised.index(max(raised))
     raised[seat] -= sum(powers)
@@ -31,32 +31,35 @@ def next_turn(priorities: Priorities, powers: Sequence[int]) -> tuple[int, Prior
 
 
 def after_turns(priorities: Priorities, powers: Sequence[int], turns: int) -> Priorities:
-    """The priorities after so many turns. Once they repeat, whole cycles are left out."""
+    """Return the priorities after this many turns, skipping whole cycles once they repeat."""
     cycle = sum(powers)
     while turns > 0:
-        begun = priorities
+        cycle_start = priorities
         for _ in range(min(cycle, turns)):
             _, priorities = next_turn(priorities, powers)
-        turns = turns % cycle if turns >= cycle and priorities == begun else turns - min(cycle, turns)
+        if turns >= cycle and priorities == cycle_start:
+            turns %= cycle
+        else:
+            turns -= min(cycle, turns)
     return priorities
 
 
-def with_members(before: Mapping[OfficeId, int], members: Membership) -> Priorities:
+def with_members(old_priorities: Mapping[OfficeId, int], members: Membership) -> Priorities:
     """The priorities after a membership change: remaining members keep theirs, new ones start at -1.125 W.
 
     A member therefore gains nothing by leaving and rejoining. The result is scaled to a range of 2 W and centred on 0.
     """
     total = sum(member.weight for member in members.members)
-    taken = [before.get(office, -(total + total // 8)) for office in members.offices]
-    spread = max(taken) - min(taken)
+    unscaled = [old_priorities.get(office, -(total + total // 8)) for office in members.offices]
+    spread = max(unscaled) - min(unscaled)
     ratio = -(-spread // (2 * total)) or 1
-    scaled = [abs(priority) // ratio * (1 if priority > 0 else -1) for priority in taken]
-    middle = sum(scaled) // len(scaled)
-    return tuple(priority - middle for priority in scaled)
+    scaled = [abs(priority) // ratio * (1 if priority > 0 else -1) for priority in unscaled]
+    mean = sum(scaled) // len(scaled)
+    return tuple(priority - mean for priority in scaled)
 
 
 class ProposerRotation:
-    """The proposers of one height after the other, as the roster changes."""
+    """Computes the proposers of successive heights, following changes of the roster."""
 
     __slots__ = ("_members", "_priorities", "_roster", "_seats", "_turn", "height")
 
@@ -77,8 +80,11 @@ class ProposerRotation:
         self._priorities: Priorities = (0,) * len(members)
         """Before the turn of round 0 if `_seats` is empty, else after the last of them."""
         if first_leader is not None:
-            while members.offices[(elected := next_turn(self._priorities, self._members.weights))[0]] != first_leader:
-                self._priorities = elected[1]
+            while True:
+                seat, next_priorities = next_turn(self._priorities, self._members.weights)
+                if members.offices[seat] == first_leader:
+                    break
+                self._priorities = next_priorities
 
     def go_to(self, height: Height) -> None:
         """Advance to this height."""
@@ -98,7 +104,7 @@ class ProposerRotation:
         self._skip(skipped)
 
     def proposer(self, round_: int) -> OfficeId:
-        """Who proposes in this round of the current height."""
+        """Return the proposer of this round of the current height."""
         while len(self._seats) <= round_:
             seat, self._priorities = next_turn(self._priorities, self._members.weights)
             self._seats.append(seat)
@@ -114,12 +120,14 @@ class ProposerRotation:
 
     def _enter_era(self, members: Membership) -> None:
         # Turns computed in advance were for the old members.
-        before = list(self._priorities)
+        priorities = list(self._priorities)
         for seat in self._seats:
-            before[seat] += sum(self._members.weights)
+            priorities[seat] += sum(self._members.weights)
         unused = len(self._seats)
-        before = [priority - unused * power for priority, power in zip(before, self._members.weights, strict=True)]
+        priorities = [
+            priority - unused * power for priority, power in zip(priorities, self._members.weights, strict=True)
+        ]
         self._seats.clear()
-        self._priorities = with_members(dict(zip(self._members.offices, before, strict=True)), members)
+        self._priorities = with_members(dict(zip(self._members.offices, priorities, strict=True)), members)
         self._members = members
         self._turn += ERA_TURNS

@@ -43,7 +43,7 @@ class Abstained(Struct, frozen=True, array_like=True, gc=False, tag=88):
 
 
 class Locked(Struct, frozen=True, array_like=True, gc=False, tag=89):
-    """Own precommit for a value, and why: the value, and a quorum's prevotes for it in that round."""
+    """This office's precommit for a value, with that value and the round's polka for it."""
 
     vote: Precommit
     polka: Polka
@@ -59,15 +59,15 @@ Term = tuple[int, int]
 
 
 def promise_of(record: Record) -> Promise[Term] | None:
-    """What a record binds its office to, for the safety kernel: one proposal, prevote and precommit in each round."""
+    """Return what a record commits its office to, for the safety kernel: one message of each kind per round."""
     if type(record) is Prevoted:
         return _promise_of_vote(PREVOTE, record.vote.height, record.vote.round, record.vote.digest)
     if type(record) is Locked or type(record) is Abstained:
         return _promise_of_vote(PRECOMMIT, record.vote.height, record.vote.round, record.vote.digest)
     if type(record) is Proposed:
-        said = record.proposal
-        statement = proposal_statement(said.height, said.round, said.valid_round, said.digest)
-        return Promise((said.height, said.round), (Statement(PROPOSAL, said.height, statement),))
+        proposal = record.proposal
+        statement = proposal_statement(proposal.height, proposal.round, proposal.valid_round, proposal.digest)
+        return Promise((proposal.height, proposal.round), (Statement(PROPOSAL, proposal.height, statement),))
     return None
 
 

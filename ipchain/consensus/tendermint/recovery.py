@@ -21,10 +21,10 @@ def recover(state: State, records: Sequence[Record]) -> None:
     for record in records:
         state.kernel.replay(record)
         match record:
-            case Proposed(said):
-                if _is_of_this_height(state, said):
-                    state.current_round.proposal = said
-                    state.bodies[said.digest] = said.batch
+            case Proposed(proposal):
+                if _is_of_this_height(state, proposal):
+                    state.current_round.proposal = proposal
+                    state.bodies[proposal.digest] = proposal.batch
             case Prevoted(vote):
                 if _is_of_this_height(state, vote):
                     state.step = Step.PREVOTE
@@ -42,12 +42,12 @@ def recover(state: State, records: Sequence[Record]) -> None:
                 raise InvariantViolation("tendermint.record-is-known", record=record)
 
 
-def _is_of_this_height(state: State, said: Proposal | Prevote | Precommit) -> bool:
+def _is_of_this_height(state: State, message: Proposal | Prevote | Precommit) -> bool:
     """True if the record is of the current height; in that case, enter its round."""
-    if said.height != state.height:
+    if message.height != state.height:
         return False
-    if said.round != state.round:
-        state.begin_round(said.round)
+    if message.round != state.round:
+        state.begin_round(message.round)
     return True
 
 

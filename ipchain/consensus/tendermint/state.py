@@ -118,7 +118,7 @@ class State:
         self.begin_height(executed + 1)
 
     def begin_height(self, height: Height) -> None:
-        """Lines 51 to 54: nothing of the height before counts any more. The members are those of the height before."""
+        """Lines 51 to 54: reset the state for a new height, with the members as of the previous height."""
         membership = self.seat.roster.at(height - 1)
         if membership is not self._membership:
             self._membership = membership
@@ -151,22 +151,24 @@ class State:
 
     def _drop_before(self, oldest: int) -> None:
         """Drop old rounds, and the values that only they refer to."""
-        old = [number for number in self.rounds if number < oldest]
-        if not old:
+        old_rounds = [number for number in self.rounds if number < oldest]
+        if not old_rounds:
             return
-        for number in old:
+        for number in old_rounds:
             del self.rounds[number]
-        referenced = {known.proposal.digest for known in self.rounds.values() if known.proposal is not None}
+        referenced = {
+            round_state.proposal.digest for round_state in self.rounds.values() if round_state.proposal is not None
+        }
         if self.valid is not None:
             referenced.add(self.valid.polka.digest)
         self.bodies = {digest: batch for digest, batch in self.bodies.items() if digest in referenced}
 
     def ensure(self, round_: int) -> Round:
         """Return the state of this round, creating it if necessary."""
-        known = self.rounds.get(round_)
-        if known is None:
-            known = self.rounds[round_] = Round(round_, self.validators.size)
-        return known
+        round_state = self.rounds.get(round_)
+        if round_state is None:
+            round_state = self.rounds[round_] = Round(round_, self.validators.size)
+        return round_state
 
     def pause_us(self, now: Micros) -> Micros:
         """The rest of the block interval, assuming roughly synchronised clocks."""
@@ -191,15 +193,21 @@ class State:
         out.append(Observe(Rejected(self.me, sender, type(message).__name__, reason)))
 
     def accuse(
-        self, against: OfficeId, phase: str, height: Height, round_: int, both: tuple[Digest, Digest], out: list[Effect]
+        self,
+        accused: OfficeId,
+        phase: str,
+        height: Height,
+        round_: int,
+        digests: tuple[Digest, Digest],
+        out: list[Effect],
     ) -> None:
-        """The member signed two different statements; both signatures were checked. Told once."""
-        question = (against, phase, height, round_)
-        if question in self.accused:
+        """Trace, once, that the member signed two conflicting statements. Both signatures are verified."""
+        key = (accused, phase, height, round_)
+        if key in self.accused:
             return
-        self.accused.add(question)
-        first, second = both
-        out.append(Observe(Contradicted(self.me, against, phase, round_, height, first.hex(), second.hex())))
+        self.accused.add(key)
+        first, second = digests
+        out.append(Observe(Contradicted(self.me, accused, phase, round_, height, first.hex(), second.hex())))
 
     def halt(self, why: str, out: list[Effect]) -> None:
         """Halt permanently."""

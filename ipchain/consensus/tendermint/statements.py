@@ -19,11 +19,11 @@ PRECOMMIT: Final = "precommit"
 # All voters sign and verify the same bytes, so validators in one process share the encoding.
 @lru_cache(maxsize=1024)
 def vote_statement(kind: str, height: int, round_: int, digest: bytes) -> bytes:
-    """What a PREVOTE or PRECOMMIT says; the same bytes for every voter."""
+    """Encode the signed bytes of a PREVOTE or PRECOMMIT. They are the same for every voter."""
     return encode((kind, height, round_, digest))
 
 
 @lru_cache(maxsize=1024)
 def proposal_statement(height: int, round_: int, valid_round: int, digest: bytes) -> bytes:
-    """What a PROPOSAL says, with the digest of its body."""
+    """Encode the signed bytes of a PROPOSAL, with the digest of its body."""
     return encode((PROPOSAL, height, round_, valid_round, digest))

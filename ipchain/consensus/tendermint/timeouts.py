@@ -79,10 +79,10 @@ def repair_wait_us(repeats: int, settings: TendermintSettings) -> Micros:
     """The time without progress before asking for a retransmission. It doubles, to spare slow links."""
     if not repeats:
         return settings.vote_timeout_us
-    longest = max(settings.vote_timeout_us, settings.status_interval_us)
-    return min(settings.vote_timeout_us << min(repeats, 40), longest)
+    max_wait_us = max(settings.vote_timeout_us, settings.status_interval_us)
+    return min(settings.vote_timeout_us << min(repeats, 40), max_wait_us)
 
 
 def catch_up_wait_us(settings: TendermintSettings) -> Micros:
-    """How long one member may take to answer before another is asked."""
+    """Return the timeout of a catch-up request, after which another member is asked."""
     return max(1, settings.status_interval_us // 5)

@@ -13,12 +13,12 @@ from ipchain.names import OfficeId
 
 
 def quorum_power(total: int) -> int:
-    """The least power above two thirds: any two such sets share a correct member."""
+    """Return the least power above two thirds: any two sets with this power share a correct member."""
     return 2 * total // 3 + 1
 
 
 def weak_power(total: int) -> int:
-    """The least power above one third: one of them is correct."""
+    """Return the least power above one third: any set with this power includes a correct member."""
     return total // 3 + 1
 
 

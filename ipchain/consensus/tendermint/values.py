@@ -17,10 +17,10 @@ from ipchain.ledger.block import Batch
 from ipchain.names import MILLISECOND, SECOND, Digest, Micros, OfficeId
 
 PRECISION_US: Final[Micros] = 505 * MILLISECOND
-"""How far the clocks of two offices may lie apart."""
+"""The maximum difference between the clocks of two offices."""
 
 MESSAGE_DELAY_US: Final[Micros] = 15 * SECOND
-"""How long a proposal may take in round 0; a tenth more for every round."""
+"""The maximum delay of a proposal in round 0. Each further round adds a tenth."""
 
 
 def is_body_of(batch: Batch, digest: Digest, validators: Validators) -> bool:
@@ -45,7 +45,8 @@ def value_fault(
     """Return why the value is invalid, or an empty string. Entry signatures are checked separately."""
     batch = proposal.batch
     # Without entries there is nothing to agree on, unless rounds have failed and the height is to end.
-    if not (proposal.round == 0) <= len(batch.entries) <= block_size:
+    min_entries = 1 if proposal.round == 0 else 0
+    if not min_entries <= len(batch.entries) <= block_size:
         return refusals.WRONG_SIZE
     if batch.proposed_at <= previous_time:
         return refusals.WRONG_TIME

@@ -32,8 +32,10 @@ STRUCK: Final = Digest(b"")
 class VoteSet:
     """Votes of one kind in one round.
 
-    `has_quorum`: members with a quorum of the power voted, for whatever. `is_nil`: they all voted nil.
-    `certificate`: they all voted for one value, and signed it. `is_split`: the last count found different votes.
+    - `held`: each seat's first vote. `left`: the power that must still vote before the next count.
+    - `has_quorum`: a quorum of the power has voted, for any values. `is_nil`: a quorum has voted nil.
+    - `certificate`: the verified signatures of a quorum for one value.
+    - `is_split`: the last count found different votes.
     """
 
     __slots__ = ("certificate", "has_quorum", "held", "is_nil", "is_split", "left")
@@ -41,31 +43,31 @@ class VoteSet:
     def __init__(self, members: int) -> None:
         self.held: list[Vote | None] = [None] * members
         self.left = 0
-        """The first vote is always looked at: it may end an idle time."""
+        """Starts at 0, so that the first vote takes the slow path: it may end an idle period."""
         self.has_quorum = False
         self.is_nil = False
         self.is_split = False
         self.certificate: Polka | CommitCertificate | None = None
 
     def weigh(self, validators: Validators) -> Digest | None:
-        """Bring the facts up to date, and `left`. Returns a value that has a quorum but no certificate yet."""
-        quorum, voted = validators.quorum, sum(compress(validators.power, self.held))
-        self.has_quorum = voted >= quorum
+        """Recount the votes, and update the flags and `left`. Return a value with a quorum but no certificate yet."""
+        quorum, voted_power = validators.quorum, sum(compress(validators.power, self.held))
+        self.has_quorum = voted_power >= quorum
         if not self.has_quorum:
-            self.left = quorum - voted
+            self.left = quorum - voted_power
             return None
         digests = [vote.digest for vote in filter(None, self.held)]
-        most, power = digests[0], voted
-        self.is_split = most == STRUCK or digests.count(most) < len(digests)
+        leading_value, power = digests[0], voted_power
+        self.is_split = leading_value == STRUCK or digests.count(leading_value) < len(digests)
         if self.is_split:
-            most, power = _strongest(digests, compress(validators.power, self.held))
-        self.is_nil = most == NIL and power >= quorum
+            leading_value, power = _strongest(digests, compress(validators.power, self.held))
+        self.is_nil = leading_value == NIL and power >= quorum
         if self.certificate is not None or self.is_nil:
             self.left = SETTLED
         elif power < quorum:
             self.left = quorum - power
         else:
-            return most
+            return leading_value
         return None
 
     def votes_for(self, value: Digest) -> list[Vote | None]:
@@ -76,19 +78,19 @@ class VoteSet:
 
 
 def _strongest(digests: Iterable[Digest], powers: Iterable[int]) -> tuple[Digest, int]:
-    """The choice with the most power among these votes, and that power."""
-    behind = Counter({NIL: 0})
+    """Return the choice with the most power among these votes, and that power."""
+    power_by_digest = Counter({NIL: 0})
     for digest, power in zip(digests, powers, strict=True):
         if digest != STRUCK:
-            behind[digest] += power
-    return behind.most_common(1)[0]
+            power_by_digest[digest] += power
+    return power_by_digest.most_common(1)[0]
 
 
 class Round:
-    """What this validator knows of one round. The flags are the paper's "for the first time".
+    """This validator's state for one round. The flags are the paper's "for the first time".
 
-    `fault` says why the proposed value is not valid, empty when it is. `took_us`: how long ago it was made
-    when it came, by this office's clock.
+    `fault` says why the proposed value is invalid; it is empty for a valid one. `took_us` is the proposal's age on
+    arrival, by this office's clock.
     """
 
     __slots__ = (
@@ -142,19 +144,19 @@ class CurrentRound:
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
             if type(message) is Prevote:
-                ballot = self.prevotes
+                vote_set = self.prevotes
             elif type(message) is Precommit:
-                ballot = self.precommits
+                vote_set = self.precommits
             else:
                 return fallback(now, sender, message)
             if message.height == self.height:
                 if message.round == self.round:
                     seat = self.seat_of.get(sender)
-                    if seat is not None and ballot.held[seat] is None:
-                        left = ballot.left - self.power[seat]
+                    if seat is not None and vote_set.held[seat] is None:
+                        left = vote_set.left - self.power[seat]
                         if left > 0:
-                            ballot.left = left
-                            ballot.held[seat] = message
+                            vote_set.left = left
+                            vote_set.held[seat] = message
                             return NOTHING
             elif message.height < self.height:
                 return NOTHING
