@@ -22,7 +22,7 @@ Signature = NewType("Signature", bytes)
 """64 bytes: Ed25519, or an ideal signature of the same length."""
 
 Micros = int
-"""Time of a run in whole microseconds since its start. Legal time is a calendar date, beside it."""
+"""Time of a run in whole microseconds since its start. Legal time is separate: it is a calendar date."""
 
 Height = int
 """Position on a ledger: the first block has height 1, the empty ledger height 0."""

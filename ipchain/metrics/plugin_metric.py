@@ -1,7 +1,7 @@
-"""A user's metric as a fold with a rule, and the events that a plugin sees after a run.
+"""Runs a metric that a user wrote as a plugin, on the events recorded during a run.
 
-A class observes events, and each number that `observe` returns is a sample of that moment. A function gets all events,
-and returns one number or several for the whole run.
+The plugin is a class or a function. A class observes events, and each number that `observe` returns is a sample at that
+time. A function gets all events, and returns one number or several for the whole run.
 """
 
 from collections.abc import Iterable, Iterator
@@ -21,66 +21,72 @@ from ipchain.trace.packed_messages import PackedMessages
 
 
 class Recorded:
-    """Keeps the events that a plugin watches. Messages may come after all others, and packed."""
+    """Records the events that a plugin watches. Message events may arrive packed, and after all others."""
 
     def __init__(self, plugin: Plugin) -> None:
         definition = plugin.definition()
-        self._wanted = tuple(getattr(getattr(definition, "func", definition), "watches", KINDS))
+        unwrapped = getattr(definition, "func", definition)
+        self._wanted = tuple(getattr(unwrapped, "watches", KINDS))
         self.wants_messages = Sent in self._wanted or Lost in self._wanted
-        messages = (Sent, PackedMessages) if self.wants_messages else ()
-        self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*self._wanted, *messages)))
+        message_types = (Sent, PackedMessages) if self.wants_messages else ()
+        self.watches: tuple[type[Event], ...] = tuple(dict.fromkeys((*self._wanted, *message_types)))
         self._records: list[tuple[Micros, Event]] = []
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Keep one event."""
+        """Record one event."""
         self._records.append((now, event))
 
     def events(self) -> list[tuple[Micros, Event]]:
-        """The events by time. At one moment, messages come last."""
+        """Return the events in order of time. Among simultaneous events, messages come last."""
         wanted = frozenset(self._wanted)
-        found = [record for record in self._unpacked() if type(record[1]) in wanted]
-        found.sort(key=lambda record: type(record[1]) in {Sent, Lost})
-        return sorted(found, key=itemgetter(0))
+        records = [record for record in self._unpack_records() if type(record[1]) in wanted]
+        records.sort(key=lambda record: type(record[1]) in {Sent, Lost})
+        return sorted(records, key=itemgetter(0))
 
-    def _unpacked(self) -> Iterator[tuple[Micros, Event]]:
+    def _unpack_records(self) -> Iterator[tuple[Micros, Event]]:
         for now, event in self._records:
             yield from event.unpack() if isinstance(event, PackedMessages) else ((now, event),)
 
 
-def metric_from(plugin: Plugin, recorded: Recorded | None = None) -> MetricFold:
-    """The metric of a plugin. Its code runs once, when the first figure is asked for."""
-    fold = recorded or Recorded(plugin)
-    found: list[list[tuple[Micros, Fraction]]] = []
+def metric_from(plugin: Plugin, event_log: Recorded | None = None) -> MetricFold:
+    """Build the metric of a plugin. The plugin's code runs once, when the first statistic is requested."""
+    fold = event_log or Recorded(plugin)
+    cached_samples: list[list[tuple[Micros, Fraction]]] = []
 
-    def rule(stat: str, cut: SampleFilter) -> ValueAndCount:
-        if not found:
-            found.append(_samples(plugin, fold.events()))
-        inside = [value for at, value in found[0] if plugin.description.is_whole_run or cut.covers(at)]
-        return of_samples(stat, cast("list[int]", inside))
+    def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        if not cached_samples:
+            cached_samples.append(_collect_samples(plugin, fold.events()))
+        values = [
+            value
+            for time_us, value in cached_samples[0]
+            if plugin.description.is_whole_run or sample_filter.covers(time_us)
+        ]
+        return of_samples(stat, cast("list[int]", values))
 
     return MetricFold(rule, fold)
 
 
-def _samples(plugin: Plugin, events: list[tuple[Micros, Event]]) -> list[tuple[Micros, Fraction]]:
+def _collect_samples(plugin: Plugin, events: list[tuple[Micros, Event]]) -> list[tuple[Micros, Fraction]]:
     name, code = plugin.name, plugin.code()
     if plugin.description.is_whole_run:
-        return [(0, value) for value in _numbers(name, call_plugin(name, code, events), code)]
+        return [(0, value) for value in _parse_samples(name, call_plugin(name, code, events), code)]
     observe = call_plugin(name, code).observe
     return [
         (now, value)
         for now, event in events
-        for value in _numbers(name, call_plugin(name, observe, now, event), observe)
+        for value in _parse_samples(name, call_plugin(name, observe, now, event), observe)
     ]
 
 
-def _numbers(name: str, given: Any, function: object) -> list[Fraction]:
-    if given is None:
+def _parse_samples(name: str, result: Any, function: object) -> list[Fraction]:
+    if result is None:
         return []
-    is_several = isinstance(given, Iterable) and not isinstance(given, str | dict)
-    return [_exact(name, one, function) for one in (call_plugin(name, list, given) if is_several else (given,))]
+    is_several = isinstance(result, Iterable) and not isinstance(result, str | dict)
+    values = call_plugin(name, list, result) if is_several else (result,)
+    return [_to_fraction(name, value, function) for value in values]
 
 
-def _exact(name: str, value: object, function: object) -> Fraction:
+def _to_fraction(name: str, value: object, function: object) -> Fraction:
     if isinstance(value, Rational):
         return Fraction(int(value.numerator), int(value.denominator))
     if isinstance(value, Real):

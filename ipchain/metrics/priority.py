@@ -1,10 +1,10 @@
-"""Claims of priority: whether each was in time when it was submitted, and whether it was when the ledger took it.
+"""Checks whether each priority claim was in time when it was submitted, and when the ledger executed it.
 
 The period runs from the first filing, six or twelve months, its last day included (Paris Convention Art. 4C). A
 ledger that dates by order judges an entry on the day of its execution, so a claim that was submitted on the last day
 can be late. The margin is the days left on the day from which the claim counts, below 0 when it was late.
 
-Not here: claims with other limits and claims that never reached the ledger (`deadlines`).
+Other time limits, and claims that never reached the ledger, are in `deadlines`.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,12 +25,15 @@ from ipchain.rights.periods import to_claim_priority
 from ipchain.rights.unknown_law import unknown_profile
 from ipchain.trace import EntryExecuted, Event
 
-_LATE: Final = "priority-too-late"
+_TOO_LATE: Final = "priority-too-late"
 _KINDS: Final = {kind.value: kind for kind in Kind}
 
 
 class PriorityClaim(Struct, frozen=True):
-    """One claim that was taken, or failed as too late. `asked_on` is the day it was submitted at its office."""
+    """A claim that was accepted (`taken`) or rejected as too late.
+
+    `asked_on` is the day it was submitted at its office. `earlier` is the right whose priority it claims.
+    """
 
     reference: str
     office: OfficeId
@@ -58,49 +61,72 @@ def priority_claims(
     start: date | None = None,
     profiles: Mapping[OfficeId, LegalProfile] | None = None,
 ) -> tuple[PriorityClaim, ...]:
-    """The claims of a run, in the order of their decisions.
+    """List the priority claims of a run, in the order in which they were decided.
 
     `start` is `OfficeConfig.start`. Without `profiles`, days count as they did before the edition 2027-01.
     """
     laws = laws_of(profiles or {})
     dates = EntryDates(start)
-    today: dict[OfficeId, date] = {}
-    filed: dict[RightId, tuple[Kind, date]] = {}
+    current_day: dict[OfficeId, date] = {}
+    filings: dict[RightId, tuple[Kind, date]] = {}
     claims: list[PriorityClaim] = []
     for _, event in records:
         dates.observe(event)
         if type(event) is not EntryExecuted or event.outcome == "repeated":
             continue
-        reading = read(SignedTransaction(event.body, event.signature))
-        asked_on = dates.counted(event.height, reading.legal_date)
-        if asked_on is None:
+        parsed = read(SignedTransaction(event.body, event.signature))
+        submitted_on = dates.counted(event.height, parsed.legal_date)
+        if submitted_on is None:
             continue
-        day = today[event.office] = max(today.get(event.office, date.min), asked_on)
-        action = reading.action
+        day = current_day[event.office] = max(current_day.get(event.office, date.min), submitted_on)
+        action = parsed.action
         if isinstance(action, Import) and event.outcome == "final" and event.office == event.signer:
-            filed |= {
-                one.right: (_KINDS[one.kind], date.fromordinal(one.filed_on)) for one in action.holdings if one.filed_on
+            filings |= {
+                holding.right: (_KINDS[holding.kind], date.fromordinal(holding.filed_on))
+                for holding in action.holdings
+                if holding.filed_on
             }
         if not isinstance(action, Register):
             continue
+
         law = laws.get(event.signer)
-        if law is not None and isinstance(counted := counts_from(reading, law, day), date):
-            day = counted
-        taken = event.outcome == "final" and not event.reason
+        if law is not None:
+            effective_day = counts_from(parsed, law, day)
+            if isinstance(effective_day, date):
+                day = effective_day
         if event.outcome == "final":
-            filed.setdefault(action.right, (_KINDS[action.kind], day))
-        first = filed.get(action.priority_of)
-        if event.office != event.signer or first is None or action.kind not in _KINDS:
+            filings.setdefault(action.right, (_KINDS[action.kind], day))
+        first_filing = filings.get(action.priority_of)
+        if event.office != event.signer or first_filing is None or action.kind not in _KINDS:
             continue
-        counting = law or office_law(unknown_profile(event.signer, EDITION_2026))
-        period = to_claim_priority(*first, _KINDS[action.kind], counting)
-        if period and period.last_day and (taken or event.reason == _LATE) and (law is None or law.is_known):
-            days = first[1], period.last_day, asked_on, day
-            claims.append(PriorityClaim(event.reference, event.office, action.right, action.priority_of, *days, taken))
+
+        first_kind, first_filed_on = first_filing
+        applicable_law = law or office_law(unknown_profile(event.signer, EDITION_2026))
+        period = to_claim_priority(first_kind, first_filed_on, _KINDS[action.kind], applicable_law)
+        if not period or not period.last_day:
+            continue
+        is_accepted = event.outcome == "final" and not event.reason
+        if not is_accepted and event.reason != _TOO_LATE:
+            continue
+        if law is not None and not law.is_known:
+            continue
+
+        claim = PriorityClaim(
+            reference=event.reference,
+            office=event.office,
+            right=action.right,
+            earlier=action.priority_of,
+            first_filed_on=first_filed_on,
+            last_day=period.last_day,
+            asked_on=submitted_on,
+            judged_on=day,
+            taken=is_accepted,
+        )
+        claims.append(claim)
     return tuple(claims)
 
 
 def survivors(claims: Iterable[PriorityClaim]) -> tuple[int, int]:
-    """How many claims were accepted, and how many were in time when submitted."""
+    """Of the claims that were submitted in time, count the accepted ones and all of them."""
     in_time = [claim for claim in claims if claim.was_in_time]
     return sum(claim.taken for claim in in_time), len(in_time)

@@ -1,4 +1,4 @@
-"""How busy the offices' processors were. Only a simulation with `costs` reports it."""
+"""Measures the processor utilisation of each office. Only a simulation with `costs` reports it."""
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
@@ -12,40 +12,52 @@ _MILLION: Final = 1_000_000
 
 
 class Work:
-    """Collects the reports of each office, with their moments."""
+    """Collects each office's reports of processor time, with the time of each report."""
 
-    __slots__ = ("_known", "reports")
+    __slots__ = ("_cache", "reports")
     watches: Final[tuple[type[Event], ...]] = (Worked,)
 
     def __init__(self) -> None:
         self.reports: dict[OfficeId, list[tuple[Micros, Worked]]] = {}
-        self._known: dict[tuple[OfficeId, int, tuple[Window, ...]], tuple[Fraction, Micros]] = {}
+        self._cache: dict[tuple[OfficeId, int, tuple[Window, ...]], tuple[Fraction, Micros]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office has reported."""
+        """Record a report, unless it covers no time."""
         if type(event) is Worked and now > event.since:
             self.reports.setdefault(event.office, []).append((now, event))
 
     def inside(self, office: OfficeId, windows: Sequence[Window]) -> tuple[Fraction, Micros]:
-        """How long the office worked inside the windows, and how much of them its reports cover.
+        """Return the office's busy time inside the windows, and how much of the windows its reports cover.
 
         A report that lies partly inside counts in proportion.
         """
         reports = self.reports[office]
-        if (key := (office, len(reports), tuple(windows))) not in self._known:
-            parts = [(overlap(one.since, until, windows), until - one.since, one.busy_us) for until, one in reports]
-            busy_us = sum(
-                busy if part == whole else Fraction(busy * part, whole) for part, whole, busy in parts if busy
-            )
-            self._known[key] = Fraction(busy_us), sum(part for part, _, _ in parts)
-        return self._known[key]
+        key = (office, len(reports), tuple(windows))
+        if key in self._cache:
+            return self._cache[key]
+
+        busy_us: int | Fraction = 0
+        covered_us = 0
+        for until, report in reports:
+            overlap_us = overlap(report.since, until, windows)
+            length_us = until - report.since
+            covered_us += overlap_us
+            if overlap_us == length_us:
+                busy_us += report.busy_us
+            elif report.busy_us:
+                busy_us += Fraction(report.busy_us * overlap_us, length_us)
+        self._cache[key] = Fraction(busy_us), covered_us
+        return self._cache[key]
 
 
-def busy_share(work: Work, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """One sample for each office, in millionths."""
-    worked = (work.inside(office, cut.windows) for office in work.reports if cut.office in {None, office})
-    value, samples = of_samples(stat, [round(busy / whole * _MILLION) for busy, whole in worked if whole])
-    return None if value is None else value / _MILLION, samples
+def busy_share(work: Work, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Compute a statistic of utilisation. Each office is one sample, rounded to millionths."""
+    usage = (
+        work.inside(office, sample_filter.windows) for office in work.reports if sample_filter.office in {None, office}
+    )
+    millionths = [round(busy_us / covered_us * _MILLION) for busy_us, covered_us in usage if covered_us]
+    value, sample_count = of_samples(stat, millionths)
+    return None if value is None else value / _MILLION, sample_count
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

@@ -1,8 +1,8 @@
-"""How long a network needs after a fault until work goes on.
+"""Measures the recovery time: how long a network needs to catch up after a fault.
 
-One sample for each fault that ended: from its end until the last office that is not stopped holds the greatest
-height committed by then, and the requests that waited at these offices are final; 0 if there was nothing to do. What
-is still open when the run ends, or when the next fault begins, counts with the time until then, as a lower bound.
+Each fault that ended gives one sample. It runs from the end of the fault until every running office has the greatest
+height committed by then, and the requests that waited at these offices are final; it is 0 if there was nothing to do.
+A recovery that is unfinished when the run ends, or when the next fault begins, counts until then, as a lower bound.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -17,7 +17,17 @@ from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeS
 class Recoveries:
     """One sample per fault that ended."""
 
-    __slots__ = ("_away", "_begins", "_behind", "_greatest", "_heights", "_samples", "_since", "_stopped", "_target")
+    __slots__ = (
+        "_behind",
+        "_fault_starts",
+        "_heights",
+        "_max_height",
+        "_recovering_since",
+        "_samples",
+        "_stopped",
+        "_stopped_at_fault_end",
+        "_target_height",
+    )
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted,
         FaultBegan,
@@ -29,84 +39,91 @@ class Recoveries:
     def __init__(self) -> None:
         self._heights: dict[OfficeId, Height] = {}
         self._stopped: set[OfficeId] = set()
-        self._greatest: Height = 0
+        self._max_height: Height = 0
         self._samples: list[Sample] = []
-        self._since: Micros | None = None
-        self._target: Height = 0
+        self._recovering_since: Micros | None = None
+        self._target_height: Height = 0
         self._behind: set[OfficeId] = set()
-        self._begins: list[Micros] = []
-        self._away: dict[Micros, set[OfficeId]] = {}
+        self._fault_starts: list[Micros] = []
+        self._stopped_at_fault_end: dict[Micros, set[OfficeId]] = {}
         """For the end of each fault, the offices that stay stopped."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A fault ended or began, or an office moved on."""
+        """Track the offices' heights, and the start and end of each fault."""
         if type(event) is BlockCommitted:
             self._heights[event.office] = event.height
-            self._greatest = max(self._greatest, event.height)
-            self._caught_up(now, event.office, event.height)
+            self._max_height = max(self._max_height, event.height)
+            self._note_progress(now, event.office, event.height)
         elif type(event) is OfficeStarted:
             self._stopped.discard(event.office)
-            self._away.get(now, set()).discard(event.office)
+            self._stopped_at_fault_end.get(now, set()).discard(event.office)
             self._heights[event.office] = event.height
             # The end of a crash restarts the office, which must then catch up.
-            if self._since == now and event.height < self._target:
+            if self._recovering_since == now and event.height < self._target_height:
                 self._behind.add(event.office)
-            self._caught_up(now, event.office, event.height)
+            self._note_progress(now, event.office, event.height)
         elif type(event) is OfficeStopped:
             self._stopped.add(event.office)
             self._behind.discard(event.office)
         elif type(event) is FaultEnded:
-            self._close(now)
-            self._since, self._away[now] = now, set(self._stopped)
-            self._target = self._greatest
+            self._close_sample(now)
+            self._recovering_since = now
+            self._stopped_at_fault_end[now] = set(self._stopped)
+            self._target_height = self._max_height
             self._behind = {
                 office
                 for office, height in self._heights.items()
-                if height < self._target and office not in self._stopped
+                if height < self._target_height and office not in self._stopped
             }
         elif type(event) is FaultBegan:
-            self._close(now)
-            self._begins.append(now)
+            self._close_sample(now)
+            self._fault_starts.append(now)
 
     def until(self, end: Micros) -> list[Sample]:
-        """The samples of a run that ended at `end`, in order."""
-        if self._since is None:
+        """Return the samples of a run that ended at `end`, in order."""
+        if self._recovering_since is None:
             return list(self._samples)
-        until = end if self._behind else self._since
-        return [*self._samples, Sample(self._since, until, until - self._since)]
+        until = end if self._behind else self._recovering_since
+        return [*self._samples, Sample(self._recovering_since, until, until - self._recovering_since)]
 
     def with_requests(self, sample: Sample, waits: Sequence[Sample], end: Micros) -> Sample:
-        """A sample of `until`, prolonged until the requests that waited at its start are final."""
-        since, away = sample.since, self._away[sample.since]
-        served = max((one.until for one in waits if one.since < since and one.office not in away), default=since)
-        until = max(sample.until, min(served, next((at for at in self._begins if at >= since), end)))
+        """Extend a sample until the requests that were waiting at its start are final."""
+        since = sample.since
+        stopped = self._stopped_at_fault_end[since]
+        final_times = (wait.until for wait in waits if wait.since < since and wait.office not in stopped)
+        last_final_at = max(final_times, default=since)
+        next_fault_at = next((start for start in self._fault_starts if start >= since), end)
+        until = max(sample.until, min(last_final_at, next_fault_at))
         return Sample(since, until, until - since)
 
-    def _caught_up(self, now: Micros, office: OfficeId, height: Height) -> None:
-        if office not in self._behind or height < self._target:
+    def _note_progress(self, now: Micros, office: OfficeId, height: Height) -> None:
+        if office not in self._behind or height < self._target_height:
             return
         self._behind.discard(office)
-        if not self._behind and self._since is not None:
-            self._samples.append(Sample(self._since, now, now - self._since))
-            self._since = None
+        if not self._behind and self._recovering_since is not None:
+            self._samples.append(Sample(self._recovering_since, now, now - self._recovering_since))
+            self._recovering_since = None
 
-    def _close(self, now: Micros) -> None:
-        """End the open samples when the next fault begins."""
+    def _close_sample(self, now: Micros) -> None:
+        """Close the open sample, because another fault begins or ends."""
         self._samples = self.until(now)
-        self._since = None
+        self._recovering_since = None
         self._behind = set()
 
 
 def recovery_time(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-    """The statistic over the faults that ended inside the windows."""
-    recoveries, requests = folds.of(Recoveries), folds.of(Requests)
+    """Build the rule that computes a statistic over the faults that ended inside the windows."""
+    recoveries = folds.of(Recoveries)
+    requests = folds.of(Requests)
 
-    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
-        waits = samples_of(time_to_final, requests, cut.end)
-        samples = [recoveries.with_requests(one, waits, cut.end) for one in recoveries.until(cut.end)]
-        return of_samples(stat, chosen(samples, SampleFilter(cut.windows, cut.end)))
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        waits = samples_of(time_to_final, requests, sample_filter.end)
+        samples = [
+            recoveries.with_requests(sample, waits, sample_filter.end) for sample in recoveries.until(sample_filter.end)
+        ]
+        return of_samples(stat, chosen(samples, SampleFilter(sample_filter.windows, sample_filter.end)))
 
-    return figure
+    return compute
 
 
 RULES: Final[Mapping[str, MakeRule]] = {"recovery_time": recovery_time}

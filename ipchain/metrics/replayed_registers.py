@@ -1,11 +1,11 @@
-"""The registers of a run made again from its trace: entry by entry, in the order of the ledger.
+"""Rebuilds the registers of a run from its trace, entry by entry, in ledger order.
 
 Each entry is taken from the office that executed it first. Entries that were refused by the consortium's own decision
-(a suspended office), whose key did not count, or that are neither acts on rights nor packets are left out: they change
-no register. What is left is executed by the same rules as in the run, so that measures can ask for limits and records
+(a suspended office), whose key was not valid, or that are neither acts on rights nor packets are skipped: they change
+no register. The rest are executed by the same rules as in the run, so that metrics can look up time limits and records
 that no event carries.
 
-Not here: anything about forks; where offices hold different ledgers, this is that of the fastest office.
+Forks are ignored: where offices hold different ledgers, the replay follows the fastest office.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -29,7 +29,7 @@ from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import adopted_profiles
 from ipchain.trace import BlockCommitted, DecisionEnacted, EntryExecuted, Event, SharingBegan
 
-_CROSSED = frozenset(get_args(Crossed))
+_BORDER_EVENT_TYPES = frozenset(get_args(Crossed))
 
 WATCHED: tuple[type[Event], ...] = (BlockCommitted, EntryExecuted, DecisionEnacted, SharingBegan, *get_args(Crossed))
 """The events that a replay reads."""
@@ -48,11 +48,11 @@ class Replay:
     """The adopted laws that are not applied yet, by their first block."""
     _border: ReplayedBorder
     _sharing: list[SharingBegan]
-    """Those that are not applied yet, the earliest last."""
+    """The starts of sharing over a link that are not applied yet, the earliest last."""
     judged_otherwise: set[str] = field(default_factory=set)
-    """The rights with an entry whose outcome here is not that of the run."""
+    """The rights with an entry whose outcome in the replay differs from that in the run."""
     receipt: Receipt | None = None
-    """That of the entry that was executed last, if it has one."""
+    """The receipt of the last executed entry, if it has one."""
     _next: int = field(default=0)
     _signed: SignedTransaction = field(init=False)
 
@@ -61,44 +61,60 @@ class Replay:
         """The entry that was yielded last, parsed."""
         return read(self._signed)
 
-    def keep_only(self, named: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
-        """Before the replay, leave out what cannot matter to the named rights, nor to the acts that `needs` accepts.
+    def keep_only(self, right_ids: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
+        """Before the replay, drop the entries that cannot affect these rights, or the acts that `needs` accepts.
 
-        A right that was filed without words and number, as those of a load are, decides nothing about another,
-        except about those that were split off from it, and about an entry that uses one of its entries' numbers again.
+        A blank right, filed without words and number as generated load is, affects no other right. The exceptions are
+        rights that were split off from it, and an entry that reuses the number of one of its entries.
         """
-        wanted, kept, blank, new_days, latest = set(named), set[str](), set[str](), set[str](), 0
+        wanted_rights = set(right_ids)
+        influential_rights: set[str] = set()
+        blank_rights: set[str] = set()
+        day_advancing_entries: set[str] = set()
+        latest_day = 0
         for entry in self.entries:
             parsed = read(SignedTransaction(entry.body, entry.signature))
-            if parsed.action is not None and needs(parsed.action):
-                wanted.add(entry.right)
-            if type(filing := parsed.action) is Register:
-                kept.update(earlier := {filing.priority_of, filing.transforms} - {""})
-                (kept if filing.words or filing.number or earlier else blank).add(entry.right)
-            if parsed.legal_date > latest:
-                new_days.add(entry.entry)
+            action = parsed.action
+            if action is not None and needs(action):
+                wanted_rights.add(entry.right)
+            if type(action) is Register:
+                earlier_rights = {action.priority_of, action.transforms} - {""}
+                influential_rights.update(earlier_rights)
+                if action.words or action.number or earlier_rights:
+                    influential_rights.add(entry.right)
+                else:
+                    blank_rights.add(entry.right)
+            if parsed.legal_date > latest_day:
+                day_advancing_entries.add(entry.entry)
                 if entry.outcome == "final":
-                    latest = max(latest, min(parsed.legal_date, self._dates.latest(entry.height)))
-        can_leave_out = self.registers.neighbours is ALONE and all(one.reason != "number-used" for one in self.entries)
-        needed = {one for name in kept | wanted for one in (name, name.partition("/")[0])}
-        left_out = blank - needed if can_leave_out else ()
+                    latest_day = max(latest_day, min(parsed.legal_date, self._dates.latest(entry.height)))
+
+        if not wanted_rights:
+            self.entries = ()
+            return
+
+        can_drop = self.registers.neighbours is ALONE and all(entry.reason != "number-used" for entry in self.entries)
+        needed_rights = influential_rights | wanted_rights
+        parent_rights = {name.partition("/")[0] for name in needed_rights}
+        dropped_rights = blank_rights - needed_rights - parent_rights if can_drop else ()
         self.entries = tuple(
-            one for one in self.entries if wanted and (one.right not in left_out or one.entry in new_days)
+            entry for entry in self.entries if entry.right not in dropped_rights or entry.entry in day_advancing_entries
         )
 
     def __iter__(self) -> Iterator[EntryExecuted]:
         """Yield each entry, then execute it, so the caller sees the registers as they were before it."""
         while self._next < len(self.entries):
             entry = self.entries[self._next]
-            while self._laws and (since := min(self._laws)) <= entry.height:
-                self.registers.change_law(self._laws.pop(since))
+            while self._laws and (first_height := min(self._laws)) <= entry.height:
+                self.registers.change_law(self._laws.pop(first_height))
             while self._sharing and self._sharing[-1].height < entry.height:
-                began = self._sharing.pop()
-                known = (RightId(name) for name in began.rights if self.registers.right(RightId(name)))
-                self.registers.begin_sharing(began.link, tuple(known))
+                sharing = self._sharing.pop()
+                known_rights = (RightId(name) for name in sharing.rights if self.registers.right(RightId(name)))
+                self.registers.begin_sharing(sharing.link, tuple(known_rights))
             self.registers.latest_day = self._dates.latest(entry.height)
             self._signed = SignedTransaction(entry.body, entry.signature)
             yield entry
+
             self.receipt = None
             if entry.reason in BARRED:
                 pass
@@ -120,23 +136,24 @@ def replay(
     courts: Mapping[OfficeId, OfficeId] | None = None,
     neighbours: Neighbours = ALONE,
 ) -> Replay:
-    """The run's entries, ready to be executed again. `start` is `OfficeConfig.start`."""
-    first: dict[tuple[Height, int], EntryExecuted] = {}
+    """Collect the run's entries, ready to be executed again. `start` is `OfficeConfig.start`."""
+    first_executions: dict[tuple[Height, int], EntryExecuted] = {}
     dates = EntryDates(start)
     laws: dict[Height, Mapping[OfficeId, LegalProfile]] = {}
-    crossed: list[Crossed] = []
+    border_events: list[Crossed] = []
     sharing: dict[tuple[Height, str], SharingBegan] = {}
     for _, event in records:
         dates.observe(event)
         if type(event) is EntryExecuted:
-            first.setdefault((event.height, event.index), event)
-        elif type(event) in _CROSSED and isinstance(event, Crossed):
-            crossed.append(event)
+            first_executions.setdefault((event.height, event.index), event)
+        elif type(event) in _BORDER_EVENT_TYPES and isinstance(event, Crossed):
+            border_events.append(event)
         elif type(event) is SharingBegan:
             sharing.setdefault((event.height, event.link), event)
         elif type(event) is DecisionEnacted and (adopted := adopted_profiles(event.concerns, profiles)):
             laws[event.height] = adopted
+
     registers = Registers(profiles, courts=courts, neighbours=neighbours)
-    entries = tuple(first[place] for place in sorted(first))
-    began = [sharing[place] for place in sorted(sharing, reverse=True)]
-    return Replay(entries, registers, dates, laws, ReplayedBorder(registers, crossed), began)
+    entries = tuple(first_executions[position] for position in sorted(first_executions))
+    pending_sharing = [sharing[key] for key in sorted(sharing, reverse=True)]
+    return Replay(entries, registers, dates, laws, ReplayedBorder(registers, border_events), pending_sharing)

@@ -1,14 +1,14 @@
-"""How far the offices' copies of the registers are apart: divergence after a bound, and staleness.
+"""Measures how far the offices' replicas of the registers differ: divergence and staleness.
 
-Divergence: rights whose status differs between two offices for longer than the bound, by the rights that had a status.
-An office is compared with the newest position of the ledger that changed the status; while it is stopped or paused it
-shows nothing and is not compared. Equal status words are equal, however they came about.
+Divergence is the share of rights whose status differs between two offices for longer than a bound, among the rights
+that had a status. An office is compared with the newest ledger position that changed the status, except while it is
+stopped or paused. Only the status is compared, not the entries that led to it.
 
-Staleness: for each reader and each other office that entered something, how long ago the newest of those entries that
-the reader has applied became final anywhere. It is taken at every moment from the first such entry on, while the
-reader is up, and grows also while the source is silent; the percentile is over time, exact.
+Staleness is measured for each pair of a reader and a source, another office that made entries. It is the time since the
+source's newest entry that the reader has applied became final anywhere. It is taken at every moment from the first such
+entry on, while the reader is up, and also grows while the source is silent. The percentile is over time, and exact.
 
-Not here: entries an office is behind (`entries`), and which of two copies is right.
+The number of entries that an office lags is in `entries`. Nothing here decides which replica is correct.
 """
 
 from bisect import bisect_right
@@ -35,17 +35,17 @@ from ipchain.trace import (
 from ipchain.trace.copies import Copies, in_full, with_originals
 
 BOUND_US: Final[Micros] = 10 * SECOND
-"""How long two copies may differ before that counts. Source: docs/interoperability.md."""
+"""How long two replicas may differ before they count as diverged. Source: docs/interoperability.md."""
 
 Place = tuple[str, OfficeId]
 """A right and the register in which it has the status."""
 
 Ramp = tuple[Micros, Micros]
-"""An age that grew from the first value to the second, one microsecond each microsecond."""
+"""A period in which an age grew with time, from the first value to the second."""
 
 
 class Divergence(Struct, frozen=True):
-    """Of `rights`, those in `diverged` differed for longer than `bound_us`; with the offices that were behind."""
+    """`rights` counts the rights with a status. `diverged` has those that differed too long, with who lagged."""
 
     bound_us: Micros
     rights: int
@@ -67,81 +67,94 @@ class Staleness(Struct, frozen=True):
 def divergence(
     records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros = BOUND_US
 ) -> Divergence:
-    """Which rights' status differed between two offices for longer than the bound."""
+    """Find the rights whose status differed between two offices for longer than the bound."""
     records = list(records)
-    behind = _long_behind(records, offices, bound_us)
-    copies = _Copies(behind, bound_us)
+    lagging_offices = _find_lagging_offices(records, offices, bound_us)
+    tracker = _DivergenceTracker(lagging_offices, bound_us)
     end: Micros = 0
-    for end, event in in_full(records, behind):
-        copies.observe(end, event)
-    copies.close(end)
-    rights = {right for right, _ in copies.statuses}
+    for end, event in in_full(records, lagging_offices):
+        tracker.observe(end, event)
+    tracker.close(end)
+    rights = {right for right, _ in tracker.statuses}
     return Divergence(
-        bound_us, len(rights), {right: tuple(sorted(copies.apart[right])) for right in sorted(copies.apart)}
+        bound_us, len(rights), {right: tuple(sorted(tracker.apart[right])) for right in sorted(tracker.apart)}
     )
 
 
-def _long_behind(
+def _find_lagging_offices(
     records: Sequence[tuple[Micros, Event]], offices: Sequence[OfficeId], bound_us: Micros
 ) -> tuple[OfficeId, ...]:
-    """The offices that can have diverged: all but those that always had the newest block again within the bound."""
+    """Find the offices that may have diverged: all but those that always got the newest block within the bound."""
     blocks: dict[Height, str] = {}
-    since: dict[OfficeId, Micros] = {}
-    found: set[OfficeId] = set()
+    behind_since: dict[OfficeId, Micros] = {}
+    lagging: set[OfficeId] = set()
     for now, event in records:
         if type(event) is BlockCommitted:
             if event.height not in blocks:
-                since = dict.fromkeys(offices, now) | since
+                behind_since = dict.fromkeys(offices, now) | behind_since
             if blocks.setdefault(event.height, event.block) != event.block:
                 return tuple(offices)
-            if event.height + 1 not in blocks and now - since.pop(event.office, now) > bound_us:
-                found.add(event.office)
+            if event.height + 1 not in blocks and now - behind_since.pop(event.office, now) > bound_us:
+                lagging.add(event.office)
         elif type(event) is OfficeStarted and event.again:
-            found.add(event.office)
-    return tuple(office for office in offices if office in found or office in since or not blocks)
+            lagging.add(event.office)
+    return tuple(office for office in offices if office in lagging or office in behind_since or not blocks)
 
 
 def staleness(records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId]) -> Staleness:
-    """The age of each office's newest entry from each other office."""
-    ages = _Ages()
+    """Measure the age of each office's newest entry from each other office."""
+    tracker = _StalenessTracker()
     end: Micros = 0
     for end, event in with_originals(records):
-        ages.observe(end, event)
-    ages.close(end)
-    by_reader = {reader: _percentile(turns, 95) for reader, turns in sorted(ages.turns.items()) if reader in offices}
-    together: Counter[Micros] = Counter()
-    for turns in ages.turns.values():
-        together.update(turns)
-    whole = _percentile(together, 95)
-    return Staleness(whole, {reader: value for reader, value in by_reader.items() if value is not None})
+        tracker.observe(end, event)
+    tracker.close(end)
+
+    by_reader = {
+        reader: _compute_percentile(deltas, 95)
+        for reader, deltas in sorted(tracker.ramp_deltas.items())
+        if reader in offices
+    }
+    all_deltas: Counter[Micros] = Counter()
+    for deltas in tracker.ramp_deltas.values():
+        all_deltas.update(deltas)
+    overall_p95 = _compute_percentile(all_deltas, 95)
+    return Staleness(overall_p95, {reader: value for reader, value in by_reader.items() if value is not None})
 
 
 def percentile_of(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
-    """The smallest age such that, for so many per cent of the time, the age was not above it; exact.
+    """Compute exactly the smallest age that was not exceeded for `per_cent` of the time.
 
-    None when no time passed. Each ramp spends one microsecond at each of its ages.
+    Return None if no time passed. Each ramp spends one microsecond at each of its ages.
     """
-    turns = Counter(map(itemgetter(0), ramps))
-    turns.subtract(map(itemgetter(1), ramps))
-    return _percentile(turns, per_cent)
+    deltas = Counter(map(itemgetter(0), ramps))
+    deltas.subtract(map(itemgetter(1), ramps))
+    return _compute_percentile(deltas, per_cent)
 
 
-def _percentile(turns: Mapping[Micros, int], per_cent: int) -> Fraction | None:
-    """`turns` has, for each age, how many ramps begin there less how many end."""
-    whole = -sum(age * count for age, count in turns.items())
-    if not whole:
+def _compute_percentile(deltas: Mapping[Micros, int], per_cent: int) -> Fraction | None:
+    """Sweep the ages upwards. `deltas` has, for each age, the number of ramps that begin there minus those that end."""
+    total_us = -sum(age * count for age, count in deltas.items())
+    if not total_us:
         return None
-    gone, growing, age = 0, 0, 0
-    for turn in sorted(turns):
-        reached = gone + growing * (turn - age)
-        if growing and 100 * reached >= per_cent * whole:
-            return age + (Fraction(per_cent * whole, 100) - gone) / growing
-        gone, growing, age = reached, growing + turns[turn], turn
-    raise AssertionError((whole, per_cent))
+
+    covered_us = 0
+    open_ramps = 0
+    age = 0
+    for next_age in sorted(deltas):
+        next_covered_us = covered_us + open_ramps * (next_age - age)
+        if open_ramps and 100 * next_covered_us >= per_cent * total_us:
+            return age + (Fraction(per_cent * total_us, 100) - covered_us) / open_ramps
+        covered_us = next_covered_us
+        open_ramps += deltas[next_age]
+        age = next_age
+    raise AssertionError((total_us, per_cent))
 
 
-class _Status(Struct):
-    """One status over the run: its values by position, what each office has, and since when it is behind."""
+class _StatusHistory(Struct):
+    """One status over the run: its `values` by ledger position.
+
+    `held` is the value at each office, and `behind` the time since which an office has had an outdated one.
+    """
 
     positions: list[tuple[Height, int]] = field(default_factory=list)
     values: list[str] = field(default_factory=list)
@@ -149,121 +162,130 @@ class _Status(Struct):
     behind: dict[OfficeId, Micros] = field(default_factory=dict)
 
 
-class _Copies:
-    """What each office's copy shows of every status, fed with all events."""
+class _DivergenceTracker:
+    """Tracks every status at each office. `apart` maps a right to the offices that lagged beyond the bound."""
 
     def __init__(self, offices: tuple[OfficeId, ...], bound_us: Micros) -> None:
         self._offices = offices
         self._bound_us = bound_us
         self._up: set[OfficeId] = set()
-        self.statuses: dict[Place, _Status] = {}
+        self.statuses: dict[Place, _StatusHistory] = {}
         self.apart: dict[str, set[OfficeId]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
             if event.outcome in TAKES_EFFECT and event.status_after != event.status_before:
-                self._changed(now, event)
+                self._record_change(now, event)
         elif getattr(event, "office", None) not in self._offices:
             return
         elif type(event) is OfficeStarted:
             self._up.add(event.office)
-            for place, status in self.statuses.items():
+            for status_key, status in self.statuses.items():
                 # Count the entries that it had stored but not reported before its crash.
-                at = bisect_right(status.positions, event.height, key=lambda position: position[0])
-                status.held[event.office] = status.values[at - 1] if at else ""
-                self._compare(now, place, event.office)
+                applied_count = bisect_right(status.positions, event.height, key=lambda position: position[0])
+                status.held[event.office] = status.values[applied_count - 1] if applied_count else ""
+                self._compare(now, status_key, event.office)
         elif type(event) is OfficeResumed:
             self._up.add(event.office)
-            for place in self.statuses:
-                self._compare(now, place, event.office)
+            for status_key in self.statuses:
+                self._compare(now, status_key, event.office)
         elif isinstance(event, OfficeStopped | OfficeHalted | OfficePaused):
             self._up.discard(event.office)
-            for place in self.statuses:
-                self._compare(now, place, event.office)
+            for status_key in self.statuses:
+                self._compare(now, status_key, event.office)
 
     def close(self, end: Micros) -> None:
         """Close the open intervals at the end of the run."""
-        for place, status in self.statuses.items():
+        for status_key, status in self.statuses.items():
             for office in tuple(status.behind):
-                self._settle(end, place, office)
+                self._end_lag(end, status_key, office)
 
-    def _changed(self, now: Micros, event: EntryExecuted) -> None:
-        place = (event.right, event.register)
-        status = self.statuses.get(place) or self.statuses.setdefault(place, _Status())
+    def _record_change(self, now: Micros, event: EntryExecuted) -> None:
+        status_key = (event.right, event.register)
+        status = self.statuses.get(status_key) or self.statuses.setdefault(status_key, _StatusHistory())
         position = (event.height, event.index)
         status.held[event.office] = event.status_after
         if not status.positions or position > status.positions[-1]:
             status.positions.append(position)
             status.values.append(event.status_after)
             for office in self._offices:
-                self._compare(now, place, office)
+                self._compare(now, status_key, office)
         else:
-            self._compare(now, place, event.office)
+            self._compare(now, status_key, event.office)
 
-    def _compare(self, now: Micros, place: Place, office: OfficeId) -> None:
-        status = self.statuses[place]
+    def _compare(self, now: Micros, status_key: Place, office: OfficeId) -> None:
+        status = self.statuses[status_key]
         if office not in self._up or status.held.get(office, "") == status.values[-1]:
-            self._settle(now, place, office)
+            self._end_lag(now, status_key, office)
         else:
             status.behind.setdefault(office, now)
 
-    def _settle(self, now: Micros, place: Place, office: OfficeId) -> None:
-        since = self.statuses[place].behind.pop(office, None)
+    def _end_lag(self, now: Micros, status_key: Place, office: OfficeId) -> None:
+        since = self.statuses[status_key].behind.pop(office, None)
         if since is not None and now - since > self._bound_us:
-            self.apart.setdefault(place[0], set()).add(office)
+            self.apart.setdefault(status_key[0], set()).add(office)
 
 
-class _Ages:
-    """The ages of what each reader has of each source, as ramps, fed with all events."""
+class _StalenessTracker:
+    """Tracks the age of each reader's newest entry from each source, as ramps."""
 
     def __init__(self) -> None:
         self._final_since: dict[str, Micros] = {}
         self._heights: dict[OfficeId, list[tuple[Height, Micros]]] = {}
         """By source, the heights of its entries and when they became final anywhere."""
         self._newest: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
-        """By reader and source, when the newest entry it has became final anywhere."""
+        """By reader and source, when the newest applied entry became final anywhere."""
         self._since: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
-        """By reader and source, where the open ramp began."""
-        self.turns: defaultdict[OfficeId, defaultdict[Micros, int]] = defaultdict(lambda: defaultdict(int))
+        """By reader and source, when the open ramp began."""
+        self.ramp_deltas: defaultdict[OfficeId, defaultdict[Micros, int]] = defaultdict(lambda: defaultdict(int))
+        """By reader and age, the number of ramps that begin at this age minus those that end."""
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
             if event.outcome in TAKES_EFFECT:
-                final = self._final_since.get(event.entry)
-                if final is None:
-                    final = self._final_since[event.entry] = now
+                final_at = self._final_since.get(event.entry)
+                if final_at is None:
+                    final_at = self._final_since[event.entry] = now
                     self._heights.setdefault(event.signer, []).append((event.height, now))
-                self._read(now, event.office, {event.signer: final})
+                self._advance_ramps(now, event.office, {event.signer: final_at})
         elif type(event) is Copies:
-            since = self._final_since
-            finals = {one.signer: since[one.entry] for one in event.originals if one.outcome in TAKES_EFFECT}
-            self._read(now, event.office, finals)
+            final_since = self._final_since
+            final_times = {
+                original.signer: final_since[original.entry]
+                for original in event.originals
+                if original.outcome in TAKES_EFFECT
+            }
+            self._advance_ramps(now, event.office, final_times)
         elif type(event) is OfficeStarted:
             for source, entries in self._heights.items():
-                if at := bisect_right(entries, event.height, key=lambda entry: entry[0]):
-                    self._read(now, event.office, {source: entries[at - 1][1]})
+                if applied_count := bisect_right(entries, event.height, key=lambda entry: entry[0]):
+                    self._advance_ramps(now, event.office, {source: entries[applied_count - 1][1]})
         elif type(event) is OfficeResumed:
             self._since[event.office] = dict.fromkeys(self._newest[event.office], now)
         elif isinstance(event, OfficeStopped | OfficeHalted | OfficePaused):
-            self._stop(now, event.office)
+            self._close_ramps(now, event.office)
 
     def close(self, end: Micros) -> None:
-        """The run is over."""
+        """Close the open ramps at the end of the run."""
         for reader in self._since:
-            self._stop(end, reader)
+            self._close_ramps(end, reader)
 
-    def _stop(self, now: Micros, reader: OfficeId) -> None:
-        self._read(now, reader, dict(self._newest[reader]))
+    def _close_ramps(self, now: Micros, reader: OfficeId) -> None:
+        self._advance_ramps(now, reader, dict(self._newest[reader]))
         self._since[reader].clear()
 
-    def _read(self, now: Micros, reader: OfficeId, finals: Mapping[OfficeId, Micros]) -> None:
+    def _advance_ramps(self, now: Micros, reader: OfficeId, final_times: Mapping[OfficeId, Micros]) -> None:
         """End the reader's ramp for each of these sources, and begin the next."""
-        newest, since, turns = self._newest[reader], self._since[reader], self.turns[reader]
-        for source, final in finals.items():
+        newest = self._newest[reader]
+        ramp_starts = self._since[reader]
+        deltas = self.ramp_deltas[reader]
+        for source, final_at in final_times.items():
             if source == reader:
                 continue
-            before = newest.get(source, final)
-            if (began := since.get(source, now)) < now:
-                turns[began - before] += 1
-                turns[now - before] -= 1
-            newest[source], since[source] = max(before, final), now
+            previous_final_at = newest.get(source, final_at)
+            ramp_start = ramp_starts.get(source, now)
+            if ramp_start < now:
+                deltas[ramp_start - previous_final_at] += 1
+                deltas[now - previous_final_at] -= 1
+            newest[source] = max(previous_final_at, final_at)
+            ramp_starts[source] = now

@@ -34,14 +34,14 @@ IN_TIME_US: Final = 10 * SECOND
 """How soon a request must be decided to count as served. Source: docs/results.md, availability."""
 
 TAKES_EFFECT: Final = frozenset(("final", "pending"))
-"""Outcomes that make an entry final on the ledger; a pending right is an entry that is final."""
+"""The outcomes with which an entry is final on the ledger. "pending" describes the right, not the entry."""
 
 
 class Request(Struct, gc=False):
-    """One request. `outcome` is the result at its own office.
+    """The timeline of one request. `outcome` is the result at its own office.
 
-    `holders` has a bit for each office that holds it. `executed` is when the first office of the run got it, and
-    `everywhere` when the last did.
+    `holders` has a bit for each office that has executed it. `executed` is when the first office did, `decided` when
+    its own did, and `everywhere` when the last did.
     """
 
     office: OfficeId
@@ -60,7 +60,7 @@ class Requests(BulkFold):
     """Collects the requests of a run."""
 
     __slots__ = (
-        "_all",
+        "_all_offices_mask",
         "_bits",
         "_blocks",
         "_by_reference",
@@ -75,7 +75,7 @@ class Requests(BulkFold):
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
         self._bits: dict[OfficeId, int] = {}
-        self._all = 0
+        self._all_offices_mask = 0
         self.has_replies = False
         self._by_reference: dict[tuple[OfficeId, str], Request] = {}
         self._blocks: dict[int, list[Request | None]] = {}
@@ -87,142 +87,152 @@ class Requests(BulkFold):
         """Samples cached since the last event, because tables ask for many statistics of them."""
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
-        """Requests were made, or executed somewhere."""
+        """Record when requests were submitted, executed and answered."""
         self.taken.clear()
         for now, event in records:
             if type(event) is EntryExecuted:
                 is_void = event.outcome == "repeated" or event.reason in KEY_FAULTS  # the latter is signed again
                 request = None if is_void else self._by_reference.get((event.signer, event.reference))
-                if event.index == len(block := self._blocks.setdefault(event.height, [])):
+                block = self._blocks.setdefault(event.height, [])
+                if event.index == len(block):
                     block.append(request)
                 if request is None:
                     continue
                 if not request.outcome:
-                    row = bisect_right(self._heights, event.height)
-                    self._heights.insert(row, event.height)
-                    self._executed.insert(row, request)
-                    request.outcome, request.executed = event.outcome, now
-                self._hold(request, event.office, now)
+                    index = bisect_right(self._heights, event.height)
+                    self._heights.insert(index, event.height)
+                    self._executed.insert(index, request)
+                    request.outcome = event.outcome
+                    request.executed = now
+                self._mark_executed(request, event.office, now)
             elif type(event) is Copies:
-                self._hold_copies(now, event)
+                self._mark_copies(now, event)
             elif type(event) is Requested and event.verb not in ENTERS_NOTHING:
                 self._by_reference[event.office, event.request] = Request(
                     event.office, event.verb, event.due, is_step=event.step
                 )
             elif type(event) is Replied:
-                self._by_reference[event.office, event.request].replied, self.has_replies = now, True
+                self._by_reference[event.office, event.request].replied = now
+                self.has_replies = True
             elif type(event) is OfficeStarted and event.again:
-                self._from_disk(now, event)
+                self._mark_stored_blocks(now, event)
             elif type(event) is RunStarted:
                 self.offices = event.offices
-                self._all = sum(map(self._bit, set(event.offices)))
+                self._all_offices_mask = sum(map(self._assign_bit, set(event.offices)))
 
     def __iter__(self) -> Iterator[Request]:
         return iter(self._by_reference.values())
 
-    def _hold_copies(self, now: Micros, event: Copies) -> None:
-        """None of these requests is the office's own."""
-        first, bit = event.originals[0], self._bit(event.office)
+    def _mark_copies(self, now: Micros, event: Copies) -> None:
+        """Mark a batch of entries as executed at one more office. None of the requests is that office's own."""
+        first = event.originals[0]
+        bit = self._assign_bit(event.office)
         for request in self._blocks[first.height][first.index : first.index + len(event.originals)]:
             if request is not None:
                 request.holders |= bit
-                if request.holders == self._all and request.everywhere is None:
+                if request.holders == self._all_offices_mask and request.everywhere is None:
                     request.everywhere = now
 
-    def _from_disk(self, now: Micros, event: OfficeStarted) -> None:
+    def _mark_stored_blocks(self, now: Micros, event: OfficeStarted) -> None:
         """At a restart, count the blocks that the office had stored but not reported."""
         height = event.height
-        while any(not request.holders & self._bit(event.office) for request in self._executed_at(height)):
-            for request in self._executed_at(height):
-                self._hold(request, event.office, now)
+        while any(not request.holders & self._assign_bit(event.office) for request in self._list_executed_at(height)):
+            for request in self._list_executed_at(height):
+                self._mark_executed(request, event.office, now)
             height -= 1
 
-    def _executed_at(self, height: int) -> list[Request]:
+    def _list_executed_at(self, height: int) -> list[Request]:
         return self._executed[bisect_left(self._heights, height) : bisect_right(self._heights, height)]
 
-    def _bit(self, office: OfficeId) -> int:
+    def _assign_bit(self, office: OfficeId) -> int:
         return self._bits.setdefault(office, 1 << len(self._bits))
 
-    def _hold(self, request: Request, office: OfficeId, now: Micros) -> None:
-        bit = self._bits.get(office) or self._bit(office)
+    def _mark_executed(self, request: Request, office: OfficeId, now: Micros) -> None:
+        bit = self._bits.get(office) or self._assign_bit(office)
         if not request.holders & bit:
             request.holders |= bit
-            if request.holders & self._all == self._all:
+            if request.holders & self._all_offices_mask == self._all_offices_mask:
                 request.everywhere = now
         if office == request.office and request.decided is None:
             request.decided = now
 
 
 Observation = tuple[int, Micros]
-"""A request as a sample: its value, and the moment at which it was over."""
+"""A request's sample: its value, and the time at which the request ended."""
 
 Rule = Callable[[Request, Micros], Observation | None]
-"""From a request and the run's end to a sample; None when the request is none."""
+"""Maps a request and the end of the run to a sample, or to None if the request does not count."""
 
 
 def samples_of(rule: Rule, requests: Requests, end: Micros, office: OfficeId | None = None) -> list[Sample]:
-    """One for each request that the rule takes, at this office or all, in the order in which they were made."""
-    known = requests.taken.get((rule, end))
-    if known is not None:
-        return known[office]
-    found: dict[OfficeId | None, list[Sample]] = defaultdict(list)
+    """Collect the rule's samples for the requests at this office, or at all, in the order of submission."""
+    cached = requests.taken.get((rule, end))
+    if cached is not None:
+        return cached[office]
+    samples_by_office: dict[OfficeId | None, list[Sample]] = defaultdict(list)
     for request in requests:
-        taken = rule(request, end)
-        if taken is not None:
-            value, until = taken
-            found[None].append(sample := Sample(request.due, until, value, request.verb, request.office))
-            found[request.office].append(sample)
-    requests.taken[rule, end] = found
-    return found[office]
+        observation = rule(request, end)
+        if observation is not None:
+            value, until = observation
+            sample = Sample(request.due, until, value, request.verb, request.office)
+            samples_by_office[None].append(sample)
+            samples_by_office[request.office].append(sample)
+    requests.taken[rule, end] = samples_by_office
+    return samples_by_office[office]
 
 
 def of_requests(rule: Rule) -> Callable[[Requests, str, SampleFilter], ValueAndCount]:
-    """The figure over the requests that were due inside the windows."""
-    return lambda requests, stat, cut: of_samples(stat, chosen(samples_of(rule, requests, cut.end, cut.office), cut))
+    """Build a function that computes a statistic over the requests that were due inside the windows."""
+
+    def compute(requests: Requests, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        samples = samples_of(rule, requests, sample_filter.end, sample_filter.office)
+        return of_samples(stat, chosen(samples, sample_filter))
+
+    return compute
 
 
 def time_to_final(request: Request, end: Micros) -> Observation | None:
-    """From due until its own office holds it as final; a refused request never is, and gives no sample."""
+    """Measure the time from due until final at the request's own office. A refused request gives no sample."""
     if request.decided is None:
-        return _waited(request, end)
+        return _sample_open_request(request, end)
     return (request.decided - request.due, request.decided) if request.outcome in TAKES_EFFECT else None
 
 
 def time_to_everywhere(request: Request, end: Micros) -> Observation | None:
-    """From due until the last of all offices holds it as final."""
+    """Measure the time from due until the request is final at every office."""
     if request.outcome and request.outcome not in TAKES_EFFECT:
         return None
     if request.everywhere is None:
-        return _waited(request, end)
+        return _sample_open_request(request, end)
     return request.everywhere - request.due, request.everywhere
 
 
-def time_to_reply(requests: Requests, stat: str, cut: SampleFilter) -> ValueAndCount:
-    """From due until the client has the reply, a refusal too. No figure in a run without replies."""
-    return of_requests(_until_reply)(requests, stat, cut) if requests.has_replies else (None, 0)
+def time_to_reply(requests: Requests, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    """Measure the time from due until the client has a reply, even a refusal. A run without replies has no value."""
+    return of_requests(_sample_time_to_reply)(requests, stat, sample_filter) if requests.has_replies else (None, 0)
 
 
-def _until_reply(request: Request, end: Micros) -> Observation | None:
+def _sample_time_to_reply(request: Request, end: Micros) -> Observation | None:
     if request.replied is None:
-        return None if request.is_step else _waited(request, end)
+        return None if request.is_step else _sample_open_request(request, end)
     return request.replied - request.due, request.replied
 
 
 def availability(request: Request, end: Micros) -> Observation | None:
-    """1 when it was decided, one way or the other, at its own office within 10 s; else 0."""
+    """Score 1 if the request's own office accepted or refused it within 10 s, otherwise 0."""
     if request.decided is None:
         return None if end - request.due < IN_TIME_US else (0, end)
     return int(request.decided - request.due <= IN_TIME_US), request.decided
 
 
 def refused_share(request: Request, _end: Micros) -> Observation | None:
-    """Of the decided requests: 1 when it was refused, else 0."""
+    """Score 1 for a refused request and 0 for an accepted one. An undecided request gives no sample."""
     return None if request.decided is None else (int(request.outcome == "refused"), request.decided)
 
 
-def _waited(request: Request, end: Micros) -> Observation | None:
-    waited = end - request.due
-    return (waited, end) if waited >= IN_TIME_US else None
+def _sample_open_request(request: Request, end: Micros) -> Observation | None:
+    waited_us = end - request.due
+    return (waited_us, end) if waited_us >= IN_TIME_US else None
 
 
 RULES: Final[Mapping[str, MakeRule]] = {

@@ -23,7 +23,7 @@ FAR_PER_CENT: Final = 99
 
 
 class Why(Enum):
-    """Why there is no answer."""
+    """Why a statistic cannot be computed."""
 
     TOO_FEW = "too few runs"
     ALL_EQUAL = "every run gave the same number"
@@ -35,7 +35,7 @@ class Why(Enum):
 
 @dataclass(frozen=True, slots=True)
 class NoAnswer:
-    """There is no such figure for these runs, and why; `samples` is how many runs there were."""
+    """Stands for a statistic that these runs cannot give. `samples` is the number of runs."""
 
     why: Why
     samples: int
@@ -49,50 +49,52 @@ def exact(values: Sequence[Number]) -> tuple[Fraction, ...]:
 
 
 def scaled(values: Sequence[Number]) -> tuple[tuple[int, ...], int]:
-    """The numbers times their least common denominator, as whole numbers, and that denominator."""
+    """Multiply the values by their least common denominator. Return the integers and that denominator."""
     fractions = exact(values)
-    unit = lcm(*(value.denominator for value in fractions))
-    return tuple(value.numerator * (unit // value.denominator) for value in fractions), unit
+    denominator = lcm(*(value.denominator for value in fractions))
+    return tuple(value.numerator * (denominator // value.denominator) for value in fractions), denominator
 
 
 def mean(values: Sequence[Number]) -> Fraction | None:
-    """The sum over the count, exactly; None without values."""
+    """Return the exact arithmetic mean, or None without values."""
     return sum(exact(values), Fraction(0)) / len(values) if values else None
 
 
 def quantile(values: Sequence[Number], per_cent: int) -> Fraction | None:
-    """The smallest value such that at least `per_cent` of all are not above it (nearest rank); 1 to 100.
+    """Return the nearest-rank percentile, for `per_cent` from 1 to 100. It is always one of the values.
 
-    It is always a value that was seen. None without values, and None for the 99th percentile of fewer than 1,000;
-    100 is the greatest value and needs one only.
+    Return None without values, and for the 99th percentile of fewer than 1,000. The 100th is the maximum and needs
+    only one value.
     """
     invariant(1 <= per_cent <= 100, "per-cent-in-range", per_cent=per_cent)
     if not values or (FAR_PER_CENT <= per_cent < 100 and len(values) < P99_NEEDS):
         return None
-    return sorted(exact(values))[ceil(Fraction(per_cent * len(values), 100)) - 1]
+    rank = ceil(Fraction(per_cent * len(values), 100))
+    return sorted(exact(values))[rank - 1]
 
 
 def median(values: Sequence[Number]) -> Fraction | None:
-    """The 50th percentile by nearest rank: of an even number of values, the lower of the two in the middle."""
+    """Return the median by nearest rank: for an even number of values, the lower of the middle two."""
     return quantile(values, 50)
 
 
 def deviation(values: Sequence[Number]) -> float | None:
-    """Standard deviation of the runs around their mean, with n - 1 below; None for fewer than two.
+    """Return the sample standard deviation (divisor n - 1), or None for fewer than two values.
 
     The variance is exact; it is rounded once, before the root.
     """
-    squared = variance(values)
-    return None if squared is None else sqrt(squared)
+    exact_variance = variance(values)
+    return None if exact_variance is None else sqrt(exact_variance)
 
 
 def variance(values: Sequence[Number]) -> Fraction | None:
-    """Sum of squared distances from the mean over n - 1, exactly; None for fewer than two values."""
+    """Return the exact sample variance (divisor n - 1), or None for fewer than two values."""
     size = len(values)
     if size < 2:
         return None
-    whole, unit = scaled(values)
-    return Fraction(size * sum(value * value for value in whole) - sum(whole) ** 2, size * (size - 1) * unit * unit)
+    integers, denominator = scaled(values)
+    sum_of_squares = sum(value * value for value in integers)
+    return Fraction(size * sum_of_squares - sum(integers) ** 2, size * (size - 1) * denominator**2)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
-"""Measures a run: every metric that `ipchain.scenario.sections.metric_words` declares, each by its rule.
+"""Computes every metric of a run that `ipchain.scenario.sections.metric_words` declares.
 
-Not here: what a good figure would be.
+A fold collects data from the run's events; a metric's rule computes statistics from folds. Nothing here judges whether
+a value is good.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -46,28 +47,28 @@ RULES: Final[Mapping[str, MakeRule]] = {
     **duties.RULES,
     **witness.RULES,
     **interop_metrics.RULES,
-    **{name: lambda _folds: lambda _stat, _cut: (None, 0) for name, one in METRICS.items() if one.unavailable},
+    **{name: lambda _folds: lambda _stat, _filter: (None, 0) for name, metric in METRICS.items() if metric.unavailable},
 }
-"""How each metric of one ledger is counted."""
+"""By name, the factory of the rule for each metric of one ledger."""
 
 DURING_FAULTS: Final = "during faults"
 OUTSIDE_FAULTS: Final = "outside faults"
 
 
 def gauge(name: str, folds: Folds | None = None, scenario: Scenario | None = None) -> MetricFold:
-    """A metric over these folds. Without them it has its own, and must observe the run."""
+    """Build a metric over these folds. Without folds it creates its own, and must then observe the run."""
     if folds is not None:
         return MetricFold(RULES[name](folds))
-    own = Folds(scenario)
-    return MetricFold(RULES[name](own), *own)
+    new_folds = Folds(scenario)
+    return MetricFold(RULES[name](new_folds), *new_folds)
 
 
 def every_fold(scenario: Scenario | None = None) -> Folds:
-    """The folds that `measure` needs, to fill them in the pass that judges a run."""
+    """Create all folds that the metrics need, so that the pass that checks a run can also fill them."""
     folds = Folds(scenario)
     folds.of(_Timeline)
-    for make in RULES.values():
-        make(folds)
+    for make_rule in RULES.values():
+        make_rule(folds)
     return folds
 
 
@@ -79,66 +80,68 @@ def measure(
     in_detail: bool = True,
     skipped: Collection[str] = (),
 ) -> tuple[Measurement, ...]:
-    """Every metric of one run but the `skipped`, from its whole trace, in the order of the list, without the warm-up.
+    """Measure every metric but the `skipped` over a run's trace, in declared order, excluding the warm-up.
 
-    `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
-    and outside faults, when there were any; per decision, also each kind of message. Without `in_detail` it has only
-    the kinds of message.
-    Figures about messages need a trace that kept them. `folds` may have read the run already.
+    Each measurement's `detail` breaks its default statistic down: by office where that applies, during and outside
+    faults if there were any, and by kind of message for metrics per decision. Without `in_detail` it has only the last.
+    Message metrics need a trace that kept the messages. `folds` may have read the run already.
     """
     folds = folds or Folds(scenario)
     source = folds.of(interop_metrics.InteropSource)
     if source.measures is None and isinstance(scenario, Scenario):  # callers may pass less than a scenario
         records = list(records)
         source.measures = Interoperability(scenario, records)
+
     timeline = folds.of(_Timeline)
     metrics = {name: gauge(name, folds) for name in METRICS if name not in skipped}
-    own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
-    metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
-    folds.show(records, *map(reader_of, own.values()))
-    whole = SampleFilter(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
-    more = {
-        name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), whole, weight)
+    plugin_logs = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
+    metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in plugin_logs.items()}
+    folds.show(records, *map(reader_of, plugin_logs.values()))
+
+    after_warm_up = SampleFilter(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
+    extra_details = {
+        name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), after_warm_up, weight)
         for name, weight in decisions.WEIGHTS.items()
     }
     if in_detail:
-        more["office_lag"] = {
+        extra_details["office_lag"] = {
             f"{office} longest us": Fraction(longest_lag_us(folds.of(Entries), office, timeline.end))
             for office in timeline.offices
         }
+
     measurements = []
     for name, metric in metrics.items():
-        detail = _detail(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
-        figure = partial(metric.figure, windows=whole.windows, end=whole.end)
-        measurements.append(measured(METRICS[name], figure, detail | more.get(name, {})))
+        detail = _compute_breakdown(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
+        compute = partial(metric.figure, windows=after_warm_up.windows, end=after_warm_up.end)
+        measurements.append(measured(METRICS[name], compute, detail | extra_details.get(name, {})))
         folds.of(Requests).taken.clear()  # no other metric needs these samples, and a long run has many
     return tuple(measurements)
 
 
-def _detail(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> dict[str, Fraction]:
+def _compute_breakdown(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> dict[str, Fraction]:
     windows = ((warm_up_us, timeline.end + 1),)
     detail: dict[str, Fraction] = {}
-    own = METRICS[name].stat
+    default_stat = METRICS[name].stat
     if METRICS[name].by_office:
         for office in timeline.offices:
-            value, _ = metric.figure(own, windows, end=timeline.end, office=office)
+            value, _ = metric.figure(default_stat, windows, end=timeline.end, office=office)
             if value is not None:
                 detail[office] = value
     if timeline.faults and name != "recovery_time" and name in METRICS and not METRICS[name].is_whole_run:
-        for word, parts, whole in (
+        for label, label_windows, is_contained in (
             (DURING_FAULTS, timeline.during_faults(warm_up_us), False),
             (OUTSIDE_FAULTS, timeline.outside_faults(warm_up_us), True),
         ):
-            value, _ = metric.figure(own, parts, end=timeline.end, whole=whole)
+            value, _ = metric.figure(default_stat, label_windows, end=timeline.end, whole=is_contained)
             if value is not None:
-                detail[word] = value
+                detail[label] = value
     return detail
 
 
 class _Timeline:
     """Offices, end and fault windows of the run."""
 
-    __slots__ = ("_began", "_in_force", "end", "faults", "offices")
+    __slots__ = ("_active_faults", "_window_start", "end", "faults", "offices")
     watches: Final[tuple[type[Event], ...]] = (FaultBegan, FaultEnded, RunEnded, RunStarted)
 
     def __init__(self) -> None:
@@ -146,31 +149,31 @@ class _Timeline:
         self.end: Micros = 0
         self.faults: list[Window] = []
         """Parts of the run with at least one fault in force; the last may still be open, and ends with the run."""
-        self._in_force: set[str] = set()
-        self._began: Micros = 0
+        self._active_faults: set[str] = set()
+        self._window_start: Micros = 0
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note where the run is."""
+        """Record the offices, the fault windows and the end of the run."""
         if type(event) is RunStarted:
             self.offices = event.offices
         elif type(event) is FaultBegan:
-            if not self._in_force:
-                self._began = now
-            self._in_force.add(event.fault)
+            if not self._active_faults:
+                self._window_start = now
+            self._active_faults.add(event.fault)
         elif type(event) is FaultEnded:
-            self._in_force.discard(event.fault)
-            if not self._in_force:
-                self.faults.append((self._began, now))
+            self._active_faults.discard(event.fault)
+            if not self._active_faults:
+                self.faults.append((self._window_start, now))
         elif type(event) is RunEnded:
             self.end = now
-            if self._in_force:
-                self.faults.append((self._began, now + 1))
+            if self._active_faults:
+                self.faults.append((self._window_start, now + 1))
 
     def during_faults(self, since: Micros) -> list[Window]:
-        """The fault windows, from this moment on."""
-        return [(max(first, since), last) for first, last in self.faults if last > since]
+        """Return the fault windows, clipped to begin no earlier than `since`."""
+        return [(max(start, since), end) for start, end in self.faults if end > since]
 
     def outside_faults(self, since: Micros) -> list[Window]:
-        """The windows between faults."""
+        """Return the windows without a fault, from `since` to the end of the run."""
         edges = [since, *(edge for window in self.during_faults(since) for edge in window), self.end + 1]
-        return [(first, last) for first, last in zip(edges[::2], edges[1::2], strict=True) if first < last]
+        return [(start, end) for start, end in zip(edges[::2], edges[1::2], strict=True) if start < end]

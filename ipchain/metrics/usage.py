@@ -1,10 +1,10 @@
-"""What each office pays: storage, traffic and processor time, in a part of the run and at that pace in a year.
+"""Measures each office's use of storage, traffic and processor time, in part of a run and extrapolated to a year.
 
-Each office is one sample. Traffic is what crosses its line to the broker: a message once when the office sends it, also
+Each office is one sample. Traffic is what crosses its link to the broker: a message once when the office sends it, even
 a broadcast, and each copy that reaches it while it runs. Its echoes and its exchanges with relayers count too.
-An office that sits on several ledgers pays for all of them.
+An office that is a member of several ledgers is charged for all of them.
 
-Not here: a year at another load (`yearly`), and the sizes of frames and rows (`ipchain.office.footprint`).
+See `yearly` for a year at another load, and `ipchain.office.footprint` for the sizes of frames and rows.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -22,7 +22,7 @@ from ipchain.trace import Event, Trace
 from ipchain.trace.meter import Meter
 
 Used = Callable[[OfficeId, SampleFilter], int | None]
-"""What an office used inside the windows; None if the run does not tell."""
+"""Returns what an office used inside the windows, or None if the run did not record it."""
 
 
 class _Meters:
@@ -37,81 +37,111 @@ class _Meters:
         self.neighbours: Sequence[tuple[Folds, Trace]] = ()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Nothing is watched."""
+        """Ignore the event: meters are attached, not computed from events."""
 
 
 def metered(folds: Folds, trace: Trace) -> Folds:
-    """The folds, with the readings of the trace that are no events."""
+    """Give the folds the trace's meters, whose readings are not events. Return the folds."""
     meters = folds.of(_Meters)
-    meters.stored, meters.relayed = trace.stored, trace.relayed
+    meters.stored = trace.stored
+    meters.relayed = trace.relayed
     return folds
 
 
 def share_offices(folds: Folds, neighbours: Sequence[tuple[Folds, Trace]]) -> None:
-    """Add to each office of these folds what it pays on the other ledgers of the run."""
+    """Make each office's usage include what it uses on the run's other ledgers."""
     folds.of(_Meters).neighbours = neighbours
 
 
-def _storage(folds: Folds) -> Used:
+def _build_storage_usage(folds: Folds) -> Used:
     meters = folds.of(_Meters)
-    return lambda office, cut: None if meters.stored is None else meters.stored.inside(office, cut.windows)
+    return lambda office, sample_filter: (
+        None if meters.stored is None else meters.stored.inside(office, sample_filter.windows)
+    )
 
 
-def _traffic(folds: Folds) -> Used:
-    traffic, entries, meters = traffic_of(folds), folds.of(Entries), folds.of(_Meters)
+def _build_traffic_usage(folds: Folds) -> Used:
+    traffic = traffic_of(folds)
+    entries = folds.of(Entries)
+    meters = folds.of(_Meters)
 
-    def used(office: OfficeId, cut: SampleFilter) -> int | None:
+    def count_bytes(office: OfficeId, sample_filter: SampleFilter) -> int | None:
         is_relayed = folds.scenario is not None and folds.scenario.whole.links
         if not traffic.has_messages or (is_relayed and meters.stored is None):
             return None
-        running = tuple(_common(entries.up_spans(office, cut.end), cut.windows))
-        echoes = 2 * (PACKET_BYTES + traffic.more_frame_bytes) * length(running) // (ECHO_EVERY_S * SECOND)
-        return traffic.at_office(office, running) + echoes + meters.relayed.inside(office, cut.windows)
+        up_windows = tuple(_intersect_windows(entries.up_spans(office, sample_filter.end), sample_filter.windows))
+        echo_bytes = 2 * (PACKET_BYTES + traffic.more_frame_bytes) * length(up_windows) // (ECHO_EVERY_S * SECOND)
+        return traffic.at_office(office, up_windows) + echo_bytes + meters.relayed.inside(office, sample_filter.windows)
 
-    return used
+    return count_bytes
 
 
-def _processor_time(folds: Folds) -> Used:
+def _build_processor_usage(folds: Folds) -> Used:
     work = folds.of(Work)
-    return lambda office, cut: round(work.inside(office, cut.windows)[0]) if office in work.reports else None
+
+    def sum_busy_time(office: OfficeId, sample_filter: SampleFilter) -> int | None:
+        if office not in work.reports:
+            return None
+        busy_us, _ = work.inside(office, sample_filter.windows)
+        return round(busy_us)
+
+    return sum_busy_time
 
 
-def _common(first: Sequence[Window], second: Sequence[Window]) -> Iterator[Window]:
-    """The parts that lie in both. Each has its windows in order."""
-    one = other = 0
-    while one < len(first) and other < len(second):
-        since, until = max(first[one][0], second[other][0]), min(first[one][1], second[other][1])
+def _intersect_windows(first: Sequence[Window], second: Sequence[Window]) -> Iterator[Window]:
+    """Yield the intersections of two sorted sequences of windows."""
+    first_index = second_index = 0
+    while first_index < len(first) and second_index < len(second):
+        first_start, first_end = first[first_index]
+        second_start, second_end = second[second_index]
+        since = max(first_start, second_start)
+        until = min(first_end, second_end)
         if since < until:
             yield since, until
-        one, other = (one + 1, other) if first[one][1] == until else (one, other + 1)
+        if first_end == until:
+            first_index += 1
+        else:
+            second_index += 1
 
 
-def _rule(
-    make: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool
+def _build_rule(
+    build_usage: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool
 ) -> Callable[[str, SampleFilter], ValueAndCount]:
-    own, entries, meters = make(folds), folds.of(Entries), folds.of(_Meters)
+    local_usage = build_usage(folds)
+    entries = folds.of(Entries)
+    meters = folds.of(_Meters)
 
-    def used(office: OfficeId, cut: SampleFilter) -> int | None:
-        amount = own(office, cut)
-        for theirs, trace in meters.neighbours:
-            there, seated = make(metered(theirs, trace)), theirs.filled(Entries, trace.compact).at
-            if amount is not None and office in seated:
-                amount += there(office, cut) or 0
+    def sum_over_ledgers(office: OfficeId, sample_filter: SampleFilter) -> int | None:
+        amount = local_usage(office, sample_filter)
+        for neighbour_folds, trace in meters.neighbours:
+            neighbour_usage = build_usage(metered(neighbour_folds, trace))
+            members = neighbour_folds.filled(Entries, trace.compact).at
+            if amount is not None and office in members:
+                amount += neighbour_usage(office, sample_filter) or 0
         return amount
 
-    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
-        if not (lasts_us := length(cut.spans)):
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        duration_us = length(sample_filter.spans)
+        if not duration_us:
             return None, 0
-        scale = Fraction(YEAR, lasts_us) if is_yearly else 1
-        amounts = (used(office, cut) for office in entries.at if cut.office in {None, office})
+        scale = Fraction(YEAR, duration_us) if is_yearly else 1
+        offices = (office for office in entries.at if sample_filter.office in {None, office})
+        amounts = (sum_over_ledgers(office, sample_filter) for office in offices)
         return of_samples(stat, [round(amount * scale) for amount in amounts if amount is not None])
 
-    return figure
+    return compute
 
 
-_USED: Final = {"office_storage": _storage, "office_traffic": _traffic, "office_processor_time": _processor_time}
+_USAGE_BUILDERS: Final = {
+    "office_storage": _build_storage_usage,
+    "office_traffic": _build_traffic_usage,
+    "office_processor_time": _build_processor_usage,
+}
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    **{name: partial(_rule, make, is_yearly=False) for name, make in _USED.items()},
-    **{PER_YEAR[name]: partial(_rule, make, is_yearly=True) for name, make in _USED.items()},
+    **{name: partial(_build_rule, build_usage, is_yearly=False) for name, build_usage in _USAGE_BUILDERS.items()},
+    **{
+        PER_YEAR[name]: partial(_build_rule, build_usage, is_yearly=True)
+        for name, build_usage in _USAGE_BUILDERS.items()
+    },
 }

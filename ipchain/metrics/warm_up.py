@@ -32,30 +32,30 @@ KEPT_BATCHES: Final = 5
 
 
 class Settled(Struct, frozen=True):
-    """Leave out the first `cut` of `observations`; a multiple of five, at most half of them."""
+    """A steady state was reached after the first `cut` observations: a multiple of five, and at most half of them."""
 
     cut: int
     observations: int
 
 
 class NotSettled(Struct, frozen=True):
-    """Steady state not reached. `too_short`: the row is too short to say anything, rather than unsteady."""
+    """No steady state was found. `too_short` means that the series is too short to tell, rather than unsteady."""
 
     observations: int
     too_short: bool
 
 
 def warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
-    """How much of the start of one run to leave out, by MSER-5; of equally good cuts the earliest.
+    """Find by MSER-5 how many initial observations to discard. Of equally good cuts, choose the earliest.
 
-    Observations beyond the last full five are not looked at. Needs 50 observations.
+    An incomplete last batch is ignored. At least 50 observations are needed.
     """
-    whole, _ = scaled(observations) if len(observations) else ((), 1)
-    return _best_cut(dict(enumerate(whole)), len(observations))
+    integers, _ = scaled(observations) if len(observations) else ((), 1)
+    return _best_cut(dict(enumerate(integers)), len(observations))
 
 
 def _best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSettled:
-    """MSER-5 over observations by position; a missing position is a zero."""
+    """Apply MSER-5 to observations indexed by position. A missing position is a zero."""
     batches = observations // BATCH
     if batches < FEWEST_BATCHES:
         return NotSettled(observations, too_short=True)
@@ -63,14 +63,14 @@ def _best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSett
     for position, value in values.items():
         sums[position // BATCH] += value
     errors = standard_errors(sums, batches)
-    _, best = min((error, cut) for cut, error in errors.items() if cut <= batches - KEPT_BATCHES)
-    if 2 * best > batches:
+    _, best_cut = min((error, cut) for cut, error in errors.items() if cut <= batches - KEPT_BATCHES)
+    if 2 * best_cut > batches:
         return NotSettled(observations, too_short=False)
-    return Settled(best * BATCH, observations)
+    return Settled(best_cut * BATCH, observations)
 
 
 def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction]:
-    """By cut: the sum of squared deviations of the remaining batches, divided by the square of their count.
+    """Compute for each cut the squared deviations of the remaining batches, divided by the square of their count.
 
     Along a stretch of empty batches the error has no inner minimum, so only the cuts at its ends are computed.
     """
@@ -78,7 +78,8 @@ def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction
     errors = {}
     total = squares = 0
     for cut in sorted((cut for cut in cuts if 0 <= cut < batches), reverse=True):
-        value, count = sums.get(cut, 0), batches - cut
+        value = sums.get(cut, 0)
+        count = batches - cut
         total += value
         squares += value * value
         errors[cut] = Fraction(count * squares - total * total, count**3)
@@ -86,10 +87,10 @@ def standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction
 
 
 class Settling(Struct, frozen=True):
-    """Leave out what comes before `warm_up_us`.
+    """The warm-up of a run: metrics exclude everything before `warm_up_us`.
 
-    `settled`: True where the run settled there, False where no steady state was seen, and then nothing is left out;
-    None where there was nothing to settle.
+    `settled` is True if the run reached a steady state there. It is False if none was found, and then nothing is
+    excluded. It is None for a run without load.
     """
 
     warm_up_us: Micros
@@ -110,5 +111,5 @@ def settling_of(scenario: Scenario, trace: Trace, folds: Folds | None = None) ->
     entries = (folds or Folds()).filled(Entries, trace.compact)
     first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
     until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
-    found = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
-    return Settling(found.cut * SECOND, settled=True) if isinstance(found, Settled) else Settling(0, settled=False)
+    result = _best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
+    return Settling(result.cut * SECOND, settled=True) if isinstance(result, Settled) else Settling(0, settled=False)

@@ -1,7 +1,8 @@
-"""Which final blocks the offices take back, and what an outside witness sees of that.
+"""Finds the final blocks that offices roll back, and what an outside witness detects of that.
 
-The witness sends nothing, so its looks are computed from the trace. It misses its fingerprint at an office whose ledger
-has other blocks, or is shorter while nobody can show that block. An office that is only behind raises no alarm.
+The witness polls offices at intervals and keeps a fingerprint: the newest block that it has seen. It sends nothing, so
+its polls are computed from the trace. It raises an alarm at an office whose ledger has other blocks, or is shorter
+while nobody can show the fingerprint's block. An office that merely lags raises no alarm.
 Source of the rule: docs/dishonest-offices.md.
 """
 
@@ -28,7 +29,7 @@ from ipchain.trace.events import NEW_STORE
 
 
 class Miss(NamedTuple):
-    """At the look at `at`, the ledger of `office` lacked the block that the witness had kept."""
+    """An alarm: in the poll at time `at`, the ledger of `office` lacked the witness's fingerprint block, `kept`."""
 
     at: Micros
     office: OfficeId
@@ -36,7 +37,7 @@ class Miss(NamedTuple):
 
 
 class History:
-    """A fold over the ledgers of all offices. Blocks go by their hashes; the attributes are read-only."""
+    """Follows the ledgers of all offices. Blocks are identified by their hashes. Do not modify the attributes."""
 
     watches: Final[tuple[type[Event], ...]] = (
         BlockCommitted, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, RunEnded,
@@ -46,37 +47,37 @@ class History:
     def __init__(self, witness: Witness | None = None) -> None:
         self.witness = witness
         self.blocks: dict[str, tuple[Micros, BlockCommitted]] = {}
-        """When each first became final."""
+        """Each block, with the time when it first became final."""
         self.block_of: dict[str, str] = {}
         """The first block of each entry."""
         self.taken_back: dict[str, Micros] = {}
-        """For one that no office has after its restart: when the last of them stopped."""
+        """The rolled-back blocks, which no office has after a restart, with the time when the last holder stopped."""
         self.seen: dict[str, Micros] = {}
-        """The first look whose fingerprint covered it."""
+        """By block, the time of the first poll whose fingerprint covered it."""
         self.missed: dict[str, Miss] = {}
-        """The first look that no longer found it."""
+        """By block, the first poll that no longer found it."""
         self.comparisons = 0
-        """The looks at which the witness had a fingerprint, and an office answered."""
+        """The number of polls in which the witness had a fingerprint and an office answered."""
         self.last_look: Micros = 0
         self._heads: dict[OfficeId, str] = {}
         self._last_stop: Micros = 0
-        self._reporting: set[OfficeId] = set()
-        """The offices that say at their next start that their store has lost records."""
+        self._reporting_loss: set[OfficeId] = set()
+        """The offices that report at their next start that their store has lost records."""
         self._dropped: dict[OfficeId, set[str]] = {}
-        """The blocks without which an office has come back, if it did not say so."""
+        """By office, the blocks that it lost in a restart without reporting the loss."""
         self._running: set[OfficeId] = set()
-        self._kept: list[str] = []
-        """The block of the fingerprint, after all blocks before it."""
+        self._witnessed_chain: list[str] = []
+        """The witness's chain of blocks, oldest first. The last is its fingerprint."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Take the looks that were due, then note the event."""
-        self._look_until(now)
+        """Perform the polls that were due, then record the event."""
+        self._poll_until(now)
         match event:
             case BlockCommitted(office=office, block=block):
                 if block not in self.blocks:
                     self.blocks[block] = (now, event)
                     self.block_of |= {entry: block for entry in event.entries if entry not in self.block_of}
-                self._hold(office, block)
+                self._set_head(office, block)
             case OfficeStarted(office=office, height=height, head=head):
                 self._running.add(office)
                 if head in self.blocks or not height:  # else it has yet to report its newest blocks
@@ -85,7 +86,7 @@ class History:
                 LOST_UNHEARD,
                 NEW_STORE,
             }:
-                self._reporting.add(office)
+                self._reporting_loss.add(office)
             case OfficeResumed(office=office):
                 self._running.add(office)
             case OfficeHalted(office=office) | OfficePaused(office=office) | OfficeStopped(office=office):
@@ -97,94 +98,112 @@ class History:
                 pass
 
     def close(self, end: Micros) -> None:
-        """The ledgers stay as they are after the run: one more look takes their fingerprint, the next compares it."""
-        self._look_until(end + 2 * self.witness.every_us if self.witness else end)
+        """Poll twice more after the run: once to take the fingerprint of the final ledgers, once to compare it."""
+        self._poll_until(end + 2 * self.witness.every_us if self.witness else end)
 
     def standing(self, records: Iterable[tuple[Micros, Event]], until: Micros) -> Iterator[tuple[Micros, Event]]:
-        """The records before this moment, without those of blocks that were taken back before it."""
+        """Yield the records before `until`, except those of blocks that were rolled back before it."""
         heads: dict[OfficeId | None, str] = {}
-        for at, event in takewhile(lambda record: record[0] < until, records):
+        for time_us, event in takewhile(lambda record: record[0] < until, records):
             if type(event) is BlockCommitted:
                 heads[event.office] = event.block
-            if self.taken_back.get(heads.get(getattr(event, "office", None), ""), until) >= until:
-                yield at, event
+            head = heads.get(getattr(event, "office", None), "")
+            if self.taken_back.get(head, until) >= until:
+                yield time_us, event
 
-    def _hold(self, office: OfficeId, head: str) -> None:
+    def _set_head(self, office: OfficeId, head: str) -> None:
         self._heads[office] = head
         while self.taken_back.pop(head, None) is not None:
             head = self.blocks[head][1].previous
 
     def _restart(self, office: OfficeId, head: str) -> None:
-        before = self._heads.get(office, head)
-        self._hold(office, head)
-        if office in self._reporting:
+        previous_head = self._heads.get(office, head)
+        self._set_head(office, head)
+        if office in self._reporting_loss:
             self._dropped.pop(office, None)
-        if before != head:
-            dropped = self._blocks_under([before]) - self._blocks_under([head])
-            lost = dropped - self._blocks_under(self._heads.values())
+        if previous_head != head:
+            dropped = self._collect_blocks([previous_head]) - self._collect_blocks([head])
+            lost = dropped - self._collect_blocks(self._heads.values())
             self.taken_back |= {block: self._last_stop for block in self.blocks if block in lost}
-            if office not in self._reporting:
+            if office not in self._reporting_loss:
                 self._dropped[office] = dropped
-        self._reporting.discard(office)
+        self._reporting_loss.discard(office)
 
-    def _look_until(self, now: Micros) -> None:
-        """No ledger has changed since the last event, so the later of these looks see what the first sees."""
-        if self.witness is None or not (looks := (now - self.last_look) // self.witness.every_us):
+    def _poll_until(self, now: Micros) -> None:
+        """Perform the polls due by now. No ledger changed since the last event, so the first stands for all."""
+        if self.witness is None:
             return
-        at = self.last_look + self.witness.every_us
-        self.last_look += looks * self.witness.every_us
+        poll_count = (now - self.last_look) // self.witness.every_us
+        if not poll_count:
+            return
+        first_poll_at = self.last_look + self.witness.every_us
+        self.last_look += poll_count * self.witness.every_us
         answering = [office for office in self.witness.reads if office in self._running]
-        had_fingerprint = bool(self._kept)
+        had_fingerprint = bool(self._witnessed_chain)
         for office in answering:
-            self._look(at, office)
+            self._poll_office(first_poll_at, office)
         if answering:
-            self.comparisons += had_fingerprint + (looks - 1) * bool(self._kept)
+            self.comparisons += had_fingerprint + (poll_count - 1) * bool(self._witnessed_chain)
 
-    def _look(self, at: Micros, office: OfficeId) -> None:
-        kept, head = self._kept, self._heads.get(office, "")
-        new = list(takewhile(lambda one: kept[one.height - 1 : one.height] != [one.block], self._chain(head)))
-        common = self.blocks[head][1].height - len(new) if head in self.blocks else 0
-        if missing := kept[common:] if new else self._shown_by_nobody(office, kept[common:]):
+    def _poll_office(self, now: Micros, office: OfficeId) -> None:
+        witnessed = self._witnessed_chain
+        head = self._heads.get(office, "")
+        new_commits = []
+        for commit in self._walk_chain(head):
+            if witnessed[commit.height - 1 : commit.height] == [commit.block]:
+                break
+            new_commits.append(commit)
+        common_height = self.blocks[head][1].height - len(new_commits) if head in self.blocks else 0
+
+        missing = witnessed[common_height:]
+        if not new_commits:  # the office may merely lag
+            missing = self._find_unavailable(office, missing)
+        if missing:
             for block in missing:
-                self.missed.setdefault(block, Miss(at, office, self.blocks[kept[-1]][1]))
-            del kept[common:]
-        for one in reversed(new):
-            kept.append(one.block)
-            self.seen.setdefault(one.block, at)
+                self.missed.setdefault(block, Miss(now, office, self.blocks[witnessed[-1]][1]))
+            del witnessed[common_height:]
 
-    def _shown_by_nobody(self, office: OfficeId, blocks: list[str]) -> list[str]:
-        """Those that no office has; and those that this one has dropped silently, if only stopped offices have them."""
+        for commit in reversed(new_commits):
+            witnessed.append(commit.block)
+            self.seen.setdefault(commit.block, now)
+
+    def _find_unavailable(self, office: OfficeId, blocks: list[str]) -> list[str]:
+        """Find the blocks that no office has, or that this office dropped silently and only stopped offices have."""
         dropped = self._dropped.get(office, set()).intersection(blocks)
         if dropped:
-            dropped -= self._blocks_under(head for other, head in self._heads.items() if other in self._running)
+            dropped -= self._collect_blocks(head for peer, head in self._heads.items() if peer in self._running)
         return [block for block in blocks if block in self.taken_back or block in dropped]
 
-    def _blocks_under(self, heads: Iterable[str]) -> set[str]:
-        return {one.block for head in set(heads) for one in self._chain(head)}
+    def _collect_blocks(self, heads: Iterable[str]) -> set[str]:
+        return {commit.block for head in set(heads) for commit in self._walk_chain(head)}
 
-    def _chain(self, head: str) -> Iterator[BlockCommitted]:
+    def _walk_chain(self, head: str) -> Iterator[BlockCommitted]:
         while head in self.blocks:
-            yield (block := self.blocks[head][1])
-            head = block.previous
+            commit = self.blocks[head][1]
+            yield commit
+            head = commit.previous
 
 
 def time_to_witnessed(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-    """An entry that no look has covered counts until the last look, unless it was taken back."""
+    """Build the rule for the time from final until witnessed.
+
+    An entry that no poll has covered counts until the last poll, unless it was rolled back.
+    """
     witness = folds.scenario.witness if folds.scenario else None
     if witness is None:
-        return lambda _stat, _cut: (None, 0)
+        return lambda _stat, _filter: (None, 0)
     history = folds.of(History)
     history.witness = witness
 
-    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         samples = []
-        for name, (final, block) in history.blocks.items():
-            if name in history.seen or name not in history.taken_back:
-                until = history.seen.get(name, max(final, history.last_look)) + witness.settles_after_us
-                samples += [Sample(final, until, until - final)] * len(block.entries)
-        return of_samples(stat, chosen(samples, cut))
+        for block_hash, (final_at, commit) in history.blocks.items():
+            if block_hash in history.seen or block_hash not in history.taken_back:
+                until = history.seen.get(block_hash, max(final_at, history.last_look)) + witness.settles_after_us
+                samples += [Sample(final_at, until, until - final_at)] * len(commit.entries)
+        return of_samples(stat, chosen(samples, sample_filter))
 
-    return figure
+    return compute
 
 
 RULES: Final[Mapping[str, MakeRule]] = {TIME_TO_WITNESSED: time_to_witnessed}

@@ -1,9 +1,9 @@
-"""Forecasts what each office pays in a year, from a run without load and a run with some filings.
+"""Forecasts each office's yearly use of resources, from an idle run and a busy run with some filings.
 
-A year costs the idle pace, and for each filing what one added to it in the busy run. Filings that come fast share their
+A year costs the idle rate, plus for each filing what one added in the busy run. Filings that arrive quickly share
 blocks, so the busy run must keep the real rate, or be so slow that each filing has its own block.
 
-Not here: what is counted (`usage`).
+`usage` defines what is counted.
 """
 
 from collections.abc import Mapping
@@ -18,38 +18,41 @@ from ipchain.scenario.sections.metric_words import PER_YEAR
 
 
 class Yearly(Struct, frozen=True):
-    """Bytes or microseconds in a year: what waiting costs, and what the filings add."""
+    """Bytes or microseconds per year: the idle cost, and what the filings add."""
 
     idle: int
     filings: int
 
     @property
     def total(self) -> int:
-        """Both together."""
+        """The idle cost plus that of the filings."""
         return self.idle + self.filings
 
 
 def year_of(idle: Fraction | int, busy: Fraction | int, scale: Fraction) -> Yearly:
-    """From a year at the pace of each run. The real year has `scale` times the filings of the busy one."""
+    """Combine the yearly rates of both runs. The real year has `scale` times the filings of the busy run's year."""
     return Yearly(int(idle), max(0, int((busy - idle) * scale)))
 
 
 def forecast(
     idle: Mapping[str, Measurement], busy: Mapping[str, Measurement], filings_per_year: int
 ) -> dict[OfficeId, dict[str, Yearly]]:
-    """For each office its `storage`, its `traffic`, and with `costs` its `processor_time`.
+    """Forecast each office's `storage` and `traffic`, and with `costs` its `processor_time`.
 
     `idle` and `busy` are the measurements, by name, of two runs of one ledger. `filings_per_year` are those of all its
     offices. Raises ValueError if there are any and the busy run made none final.
     """
-    played_per_year = (busy["throughput"].value or 0) * (YEAR // SECOND)
-    if filings_per_year and not played_per_year:
+    simulated_per_year = (busy["throughput"].value or 0) * (YEAR // SECOND)
+    if filings_per_year and not simulated_per_year:
         raise ValueError("the busy run made no filing final, so it does not tell what one costs")
-    scale = Fraction(filings_per_year) / (played_per_year or 1)
-    found: dict[OfficeId, dict[str, Yearly]] = {}
-    for yearly in PER_YEAR.values():
-        name = yearly.removesuffix("_per_year")
-        for office, pace in busy[yearly].detail.items():
+    scale = Fraction(filings_per_year) / (simulated_per_year or 1)
+
+    forecasts: dict[OfficeId, dict[str, Yearly]] = {}
+    for metric_name in PER_YEAR.values():
+        resource = metric_name.removesuffix("_per_year")
+        for office, busy_rate in busy[metric_name].detail.items():
             if office not in {DURING_FAULTS, OUTSIDE_FAULTS}:
-                found.setdefault(OfficeId(office), {})[name] = year_of(idle[yearly].detail[office], pace, scale)
-    return found
+                forecasts.setdefault(OfficeId(office), {})[resource] = year_of(
+                    idle[metric_name].detail[office], busy_rate, scale
+                )
+    return forecasts
