@@ -1,6 +1,7 @@
 """Gets a certificate, vouchers and the consortium's keys from offices that run on this computer.
 
-An office answers only on its own computer. The holder takes the file to members elsewhere, and each adds its voucher.
+A voucher is a member's signature that confirms the certified entry. An office answers only on its own computer, so the
+holder takes the file to members elsewhere, and each adds its voucher.
 """
 
 import asyncio
@@ -24,7 +25,7 @@ from ipchain.problems import truncate
 
 TIMEOUT_S: Final = 30
 _CATCH_UP_S: Final = 3
-"""For a member that lacks the block, which the issuer may have a moment earlier."""
+"""How long to wait for a member that lacks the block, which the issuer may get a moment earlier."""
 _POLL_S: Final = 0.05
 _ATTEMPTS: Final = 3
 
@@ -34,7 +35,7 @@ class NothingToCertify(UsageError):
 
 
 async def certificate_from(data: Path, right: str, goods: str = "") -> tuple[CertificateFile, ConsortiumKeys]:
-    """A certificate of the office with this data folder, and the keys that it knows. Raises UsageError, ComputerError.
+    """Get a certificate from the office with this data folder, and the keys it knows. Raises UsageError, ComputerError.
 
     A member is asked to vouch if it runs under the same path with its own code in the issuer's place. If members or
     keys change meanwhile, the certificate is issued again.
@@ -42,61 +43,64 @@ async def certificate_from(data: Path, right: str, goods: str = "") -> tuple[Cer
     attempts_left = _ATTEMPTS
     while True:
         attempts_left -= 1
-        file, before = await _issued(data, right, goods)
-        async with _asking(data) as issuer:
+        file, earlier_keys = await _issue_with_vouchers(data, right, goods)
+        async with _connect_with_timeout(data) as issuer:
             keys = read_keys(await issuer.keys_file())
-        if keys == replace(before, height=keys.height) or not attempts_left:
+        if keys == replace(earlier_keys, height=keys.height) or not attempts_left:
             return file, keys
 
 
-async def _issued(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
-    """A certificate with the vouchers of the neighbours, and the keys from before its first signature."""
-    async with _asking(data) as issuer:
+async def _issue_with_vouchers(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
+    """Get a certificate with the local members' vouchers, and the keys from before its first signature."""
+    async with _connect_with_timeout(data) as issuer:
         keys = read_keys(await issuer.keys_file())
         text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
     if not text:
-        what = f"goods '{truncate(goods)}' under " if goods else ""
-        raise NothingToCertify(f"the office in {data} has no {what}right '{truncate(right)}', or no key to sign with")
+        goods_clause = f"goods '{truncate(goods)}' under " if goods else ""
+        raise NothingToCertify(
+            f"the office in {data} has no {goods_clause}right '{truncate(right)}', or no key to sign with"
+        )
     file = read_certificate(text)
     issuer_code = file.certificate.issuer
     for office in keys.members[-1].weights:
         if office != issuer_code and issuer_code in data.parts:
             # The verdict says if too few have vouched.
             with suppress(UsageError, ComputerError):
-                async with _asking(_beside(data, issuer_code, office)) as member:
+                async with _connect_with_timeout(_derive_member_folder(data, issuer_code, office)) as member:
                     file = await with_voucher_of(member, file, keys)
     return file, keys
 
 
 async def with_voucher_of(member: ControlClient, file: CertificateFile, keys: ConsortiumKeys) -> CertificateFile:
-    """The certificate with this member's voucher, if these keys confirm both. Raises UsageError."""
-    shown, office = file.certificate, (await member.standing()).office
-    if reason := _fault_but_for_vouchers(file, keys):
+    """Add this member's voucher to the certificate, if these keys confirm both. Raises UsageError."""
+    certificate = file.certificate
+    office = (await member.standing()).office
+    if reason := _find_fault_ignoring_vouchers(file, keys):
         raise UsageError(f"{office} does not vouch for this certificate ({reason}); 'ipchain verify' says more")
-    question = VoucherQuery(shown.header.height, shown.header.digest, shown.index)
-    latest = time.monotonic() + _CATCH_UP_S
-    while (answer := await member.ask(question)).reason == "not-listed" and time.monotonic() < latest:  # noqa: ASYNC110 - another process
+    question = VoucherQuery(certificate.header.height, certificate.header.digest, certificate.index)
+    deadline = time.monotonic() + _CATCH_UP_S
+    while (answer := await member.ask(question)).reason == "not-listed" and time.monotonic() < deadline:  # noqa: ASYNC110 - another process
         await asyncio.sleep(_POLL_S)
     vouched = file.with_voucher(office, answer.voucher)
     if office not in vouched_by(vouched, keys):
-        reason = answer.reason or _fault_but_for_vouchers(vouched, keys) or SIGNER_CHANGED
+        reason = answer.reason or _find_fault_ignoring_vouchers(vouched, keys) or SIGNER_CHANGED
         raise UsageError(f"{office} cannot vouch for this entry ({reason})")
     return vouched
 
 
-def _beside(data: Path, issuer: str, office: str) -> Path:
-    place = max(at for at, part in enumerate(data.parts) if part == issuer)
-    return Path(*data.parts[:place], office, *data.parts[place + 1 :])
+def _derive_member_folder(data: Path, issuer: str, office: str) -> Path:
+    last_index = max(index for index, part in enumerate(data.parts) if part == issuer)
+    return Path(*data.parts[:last_index], office, *data.parts[last_index + 1 :])
 
 
-def _fault_but_for_vouchers(file: CertificateFile, keys: ConsortiumKeys) -> str:
-    """What is wrong with the certificate, apart from too few vouchers."""
+def _find_fault_ignoring_vouchers(file: CertificateFile, keys: ConsortiumKeys) -> str:
+    """Return what is wrong with the certificate, apart from too few vouchers; empty if nothing is."""
     reason = fault_of(file, keys)
     return "" if reason == NOT_PROVEN else reason
 
 
 @asynccontextmanager
-async def _asking(data: Path) -> AsyncIterator[ControlClient]:
+async def _connect_with_timeout(data: Path) -> AsyncIterator[ControlClient]:
     try:
         async with asyncio.timeout(TIMEOUT_S), connect(data) as client:
             yield client

@@ -16,9 +16,9 @@ from ipchain.names import Micros
 
 @dataclass(frozen=True, slots=True)
 class RunClock:
-    """`started_ns` is the reading at moment 0; `speed` how many run seconds a real one has.
+    """A run's clock. `started_ns` is the reading at time 0; `speed` is run seconds per real second.
 
-    `reading` is the machine's clock, in nanoseconds; another one belongs to an event loop with a time of its own.
+    `reading` returns the machine's time in nanoseconds. An event loop with virtual time supplies its own.
     """
 
     started_ns: int
@@ -32,12 +32,12 @@ class RunClock:
 
     @classmethod
     def starting_now(cls, speed: Fraction = Fraction(1), reading: Callable[[], int] = time.monotonic_ns) -> "RunClock":
-        """A clock at moment 0."""
+        """Create a clock that is at time 0 now."""
         return cls(reading(), speed, reading)
 
     @classmethod
     def since_1970(cls) -> "RunClock":
-        """The clock of a deployed node: Unix time, read once and then continued by the monotonic clock."""
+        """Create the clock of a deployed node: Unix time, read once and then continued by the monotonic clock."""
         return cls(time.monotonic_ns() - time.time_ns())
 
     def now(self) -> Micros:
@@ -46,5 +46,5 @@ class RunClock:
         return (self.reading() - self.started_ns) * numerator // denominator
 
     def real_s(self, length_us: Micros) -> float:
-        """How many real seconds a length of the run takes: what `loop.call_later` wants."""
+        """Convert a duration of the run to real seconds, for `loop.call_later`."""
         return max(0, length_us) * self.speed.denominator / (1_000_000 * self.speed.numerator)

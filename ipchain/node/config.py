@@ -65,7 +65,7 @@ class NodeConfig:
         return self.signer.office
 
     def first_number(self, instance: int) -> int:
-        """A deployed office numbers its entries from its instance number: no other start or copy has that range."""
+        """Return the first entry number. A deployed office starts at its instance number, a range of its own."""
         return instance if self.start is None else 0
 
 
@@ -74,10 +74,10 @@ EXECUTES_AFTER_US: Final = 3 * MILLISECOND
 
 
 def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]) -> Recorder | None:
-    """The recorder for this start; None if recording is off. Raises ComputerError."""
+    """Create the recorder for this start; None if recording is off. Raises ComputerError."""
     if config.recordings is None:
         return None
-    known = b"" if config.keys is None else packed(config.keys)
+    packed_keys = b"" if config.keys is None else packed(config.keys)
     votes = opened.found.may_promise
     records = opened.records
     return recorder_in(
@@ -87,7 +87,7 @@ def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Call
         start,
         records,
         votes=votes,
-        keys=known,
+        keys=packed_keys,
         executes_after_us=EXECUTES_AFTER_US,
         first_number=config.first_number(start),
         store_height=config.store_height,
@@ -96,7 +96,7 @@ def recorder_of(config: NodeConfig, opened: OpenedStore, start: int, ended: Call
 
 
 def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, *, votes: bool) -> OfficeConfig:
-    """The configuration of the office. One that does not vote gets a learner as its core."""
+    """Build the configuration of the office. An office that does not vote gets a learner as its consensus core."""
     signer, verifier = config.signer, config.verifier
     if recorder is not None:
         signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
@@ -105,27 +105,27 @@ def office_config_of(config: NodeConfig, recorder: Recorder | None, start: int, 
     office_config = replace(office_configs(config.scenario, signers, verifier, None)[config.me], links=config.links)
     model = MODELS[config.scenario.consensus.model]
     if config.keys is not None:
-        ring, consensus_ring = config.keys.ring, config.keys.consensus_ring if model.turns_keys else None
+        ring = config.keys.ring
+        consensus_ring = config.keys.consensus_ring if model.turns_keys else None
         if recorder is not None:
-            ring, consensus_ring = (
-                ring.watched(recorder.signer),
-                consensus_ring and consensus_ring.watched(recorder.signer),
-            )
+            ring = ring.watched(recorder.signer)
+            consensus_ring = consensus_ring and consensus_ring.watched(recorder.signer)
         office_config = replace(
             office_config,
             keys=config.keys.began,
             renewals=config.keys.renewals,
             ring=ring,
             consensus_ring=consensus_ring,
-            schema=None,  # a deployed office plays no step that would upgrade it
+            schema=None,  # a deployed office runs no scenario step that would upgrade it
         )
     office_config = continuing(office_config, model, config.first_number(start), config.store_height)
     return office_config if votes else replace(office_config, make_core=model.learner)
 
 
 def restart_of(config: NodeConfig, opened: OpenedStore, instances: Instances, office: Office) -> Restart:
-    """The recovery of this start. It requests one damaged record at a time, to spare its peers' disks."""
-    model, members = MODELS[config.consortium.protocol], config.consortium.current.membership
+    """Build the recovery for this start. It requests one damaged record at a time, to spare its peers' disks."""
+    model = MODELS[config.consortium.protocol]
+    members = config.consortium.current.membership
     deployment = Deployment(
         instances.latest,
         may_be_copy=instances.may_be_copy,

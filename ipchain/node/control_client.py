@@ -135,7 +135,7 @@ async def connect(
     folder: Path, told: Listener | None = None, *, patience_s: float = 0
 ) -> AsyncIterator["ControlClient"]:
     """Connect to the office with this data folder. Raises OfficeGone if none listens within `patience_s`."""
-    client = await _connected(folder / NAME, ControlClient(told or _ignored), patience_s)
+    client = await _connect_with_retries(folder / NAME, ControlClient(told or _ignore_notification), patience_s)
     try:
         yield client
     finally:
@@ -143,13 +143,13 @@ async def connect(
         await client.gone.wait()
 
 
-def _ignored(_word: Happened | Spoke | Heard) -> None:
+def _ignore_notification(_notification: Happened | Spoke | Heard) -> None:
     pass
 
 
-async def _connected(path: Path, client: "ControlClient", patience_s: float) -> "ControlClient":
+async def _connect_with_retries(path: Path, client: "ControlClient", timeout_s: float) -> "ControlClient":
     loop = asyncio.get_running_loop()
-    latest = loop.time() + patience_s
+    deadline = loop.time() + timeout_s
     while True:
         try:
             with short_address(path) as address:
@@ -158,7 +158,7 @@ async def _connected(path: Path, client: "ControlClient", patience_s: float) -> 
         except PermissionError as error:
             raise ComputerError(f"{path.parent} is somebody else's: ask as the user who runs the office") from error
         except (FileNotFoundError, NotADirectoryError, ConnectionRefusedError) as error:
-            if loop.time() >= latest:
+            if loop.time() >= deadline:
                 raise OfficeGone(f"no office runs in {path.parent}") from error
         await asyncio.sleep(_POLL_S)
 
@@ -173,7 +173,7 @@ class ControlClient(asyncio.Protocol):
         self._numbers = count(1)
         self._open: dict[int, asyncio.Future[Any]] = {}
         self._refusal: RequestRefused | None = None
-        """Why the connection ends, if the office goes on."""
+        """Why the connection ended, if the office is still running."""
         self.gone = asyncio.Event()
         """Set when the connection has ended and all notifications were delivered."""
 
@@ -186,7 +186,7 @@ class ControlClient(asyncio.Protocol):
         )
 
     async def misread(self, errors: Sequence[ClockError]) -> None:
-        """Let an office read the time off a clock with these errors."""
+        """Make the office's clock run with these errors."""
         await self._ask(lambda call: SetClockErrors(call, tuple(errors)), Done)
 
     async def hand_in(self, on: date, reference: str, request: Request | ConfidentialRequest) -> RequestAccepted:
@@ -200,7 +200,7 @@ class ControlClient(asyncio.Protocol):
     async def ask(self, question: Question) -> Answer:
         """Query the office's own copy of the ledger."""
 
-        def put(call: int) -> Struct:
+        def build_request(call: int) -> Struct:
             match question:
                 case CertificateQuery(right, on, goods):
                     return WantCertificate(call, right, on.toordinal(), goods)
@@ -210,57 +210,57 @@ class ControlClient(asyncio.Protocol):
                     return WantRight(call, right, on.toordinal())
                 case ContentsQuery(entered_by, reference, code):
                     return WantContents(call, entered_by, reference, code)
-                case ContentsCheck(shown, keep, code):
-                    return ShowContents(call, encode(shown), keep, code)
+                case ContentsCheck(disclosure, keep, code):
+                    return ShowContents(call, encode(disclosure), keep, code)
                 case _:
                     return WantProof(call, question)
 
-        said = await self._ask(put, Answered)
+        reply = await self._ask(build_request, Answered)
         return Answer(
-            said.reason,
-            certificate_of(said.certificate) if said.certificate else None,
-            said.newest_entry,
-            decode(said.disclosed, Disclosure) if said.disclosed else None,
-            said.link,
-            said.proof,
-            said.voucher,
-            said.deposit,
+            reply.reason,
+            certificate_of(reply.certificate) if reply.certificate else None,
+            reply.newest_entry,
+            decode(reply.disclosed, Disclosure) if reply.disclosed else None,
+            reply.link,
+            reply.proof,
+            reply.voucher,
+            reply.deposit,
         )
 
     async def certificate_file(self, right: RightId, on: date, goods: str = "") -> bytes:
-        """A certificate with the office's own voucher; empty if it has no such entry, or no key."""
+        """Fetch a certificate with the office's own voucher; empty if it has no such entry, or no key."""
         return (await self._ask(lambda call: WantCertificateFile(call, right, on.toordinal(), goods), FileTold)).text
 
     async def keys_file(self) -> bytes:
-        """The members and public keys, by the office's copy of the ledger."""
+        """Fetch the members and public keys, according to the office's copy of the ledger."""
         return (await self._ask(WantKeysFile, FileTold)).text
 
     async def read(self, right: RightId, on: date) -> RightTold:
-        """What the office's copy of the ledger says of a right on a legal date."""
+        """Read the state of a right on a legal date from the office's copy of the ledger."""
         return await self._ask(lambda call: ReadRight(call, right, on.toordinal()), RightTold)
 
     async def read_register(self, on: date, *, is_first: bool) -> RegisterPage:
-        """The first or the next page of the office's own register."""
+        """Read the first or the next page of the office's own register."""
         return await self._ask(lambda call: ReadRegister(call, on.toordinal(), is_first), RegisterPage)
 
     async def read_filing(self, reference: str, wait_s: int = 0) -> ListedEntry | None:
-        """The office's own entry with this reference. Waits so long for a pending one to be decided."""
+        """Read the office's own entry with this reference. Wait up to `wait_s` for a pending one to be decided."""
         return (await self._ask(lambda call: ReadFiling(call, reference, 1000 * wait_s), FilingTold)).entry
 
     async def read_blocks(self, first: Height, count: int, wait_s: int = 0) -> BlocksTold:
-        """Up to `count` blocks from this height on. Waits so long for the first."""
+        """Read up to `count` blocks from the height `first` on. Wait up to `wait_s` for the first."""
         return await self._ask(lambda call: ReadBlocks(call, first, count, 1000 * wait_s), BlocksTold)
 
     async def read_rights(self, on: date, first: int, count: int, text: str = "") -> RightsTold:
-        """Up to `count` rights from a position on; with a `text`, those that a search finds nearby."""
+        """Read up to `count` rights from a position on; with a `text`, those that a search finds nearby."""
         return await self._ask(lambda call: ReadRights(call, on.toordinal(), first, count, text), RightsTold)
 
     async def read_extracts(self, on: date, rights: Sequence[RightId]) -> RegisterPage:
-        """What the office's own register says of these rights."""
+        """Read the extracts of these rights from the office's own register."""
         return await self._ask(lambda call: ReadExtracts(call, on.toordinal(), tuple(rights)), RegisterPage)
 
     async def members(self) -> MembersTold:
-        """The members, as the office sees them."""
+        """Fetch the members, as the office sees them."""
         return await self._ask(MembersQuery, MembersTold)
 
     async def take_key(self, secret: Secret, role: KeyRole = KeyRole.EVENT) -> None:
@@ -280,15 +280,15 @@ class ControlClient(asyncio.Protocol):
         await self._ask(lambda call: RelayEntry(call, entry.body, entry.signature), Done)
 
     async def key_of(self, office: OfficeId, role: KeyRole = KeyRole.EVENT) -> KeyTold:
-        """The newest key of an office, by this one's ledger."""
+        """Fetch the newest key of an office, according to the connected office's ledger."""
         return await self._ask(lambda call: WantKey(call, office, role.value), KeyTold)
 
     async def standing(self) -> NodeStatus:
-        """The status of the office."""
+        """Fetch the status of the office."""
         return await self._ask(StatusQuery, NodeStatus)
 
     async def law(self) -> LawStatus:
-        """The law of the office's ledger."""
+        """Fetch the law in force on the office's ledger."""
         return await self._ask(LawQuery, LawStatus)
 
     async def follow(self, *, messages: bool = False) -> None:
@@ -296,9 +296,9 @@ class ControlClient(asyncio.Protocol):
         await self._ask(lambda call: Follow(call, messages), Done)
 
     async def show_end(self, on: date) -> tuple[Event, ...]:
-        """What the office holds, as at the end of a run."""
-        shown = await self._ask(lambda call: ShowEnd(call, on.toordinal()), EndShown)
-        return tuple(unpacked(event) for event in shown.events)
+        """Fetch the events that describe the office's state, as at the end of a run."""
+        reply = await self._ask(lambda call: ShowEnd(call, on.toordinal()), EndShown)
+        return tuple(unpacked(event) for event in reply.events)
 
     async def copy(self, to: Path) -> None:
         """Back up the store to a new file. Returns when the file is durable."""
@@ -312,16 +312,16 @@ class ControlClient(asyncio.Protocol):
         """Request a clean stop. `gone` is set when it is complete."""
         await self._ask(Stop, Done)
 
-    # ---- inside ----------------------------------------------------------------------------------
+    # ---- transport -------------------------------------------------------------------------------
 
-    async def _ask(self, put: Callable[[int], Struct], expected: type[Reply]) -> Reply:
+    async def _ask(self, build_request: Callable[[int], Struct], expected: type[Reply]) -> Reply:
         if self.gone.is_set():
             raise self._refusal or OfficeGone("the office is gone")
         call = next(self._numbers)
-        answered: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
-        self._open[call] = answered
-        self._outgoing.write(frame(put(call)))
-        reply = await answered
+        future: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
+        self._open[call] = future
+        self._outgoing.write(frame(build_request(call)))
+        reply = await future
         assert isinstance(reply, expected), reply
         return reply
 
@@ -344,27 +344,27 @@ class ControlClient(asyncio.Protocol):
                 self._refusal = OfficeOutdated("another")
                 self._transport.close()
                 return
-            self._take(message)
+            self._dispatch(message)
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Fail all open calls."""
         self.gone.set()
-        for answered in self._open.values():
-            if not answered.done():
-                answered.set_exception(self._refusal or OfficeGone("the office was gone before it answered"))
+        for future in self._open.values():
+            if not future.done():
+                future.set_exception(self._refusal or OfficeGone("the office was gone before it answered"))
         self._open.clear()
 
-    def _take(self, message: Told) -> None:
+    def _dispatch(self, message: Told) -> None:
         if isinstance(message, Happened | Spoke | Heard):
             self._told(message)
             return
         if isinstance(message, Refused) and not message.call:
             is_unknown = message.reason == "unreadable"
             self._refusal = OfficeOutdated() if is_unknown else RequestRefused(message.reason, message.words)
-        answered = self._open.pop(message.call, None)
-        if answered is None or answered.done():
+        future = self._open.pop(message.call, None)
+        if future is None or future.done():
             return  # the call was cancelled
         if isinstance(message, Refused):
-            answered.set_exception(RequestRefused(message.reason, message.words))
+            future.set_exception(RequestRefused(message.reason, message.words))
         else:
-            answered.set_result(message)
+            future.set_result(message)

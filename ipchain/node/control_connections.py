@@ -65,17 +65,19 @@ class Clients:
         self._waiting.append(client)
 
     def limit_unread(self) -> None:
-        """Enforce `MOST_BEHIND_BYTES`."""
+        """Disconnect the client with the most unread output, if the total exceeds the limit."""
         if sum(client.unread_bytes for client in self.behind) > MOST_BEHIND_BYTES:
             max(self.behind, key=lambda client: client.unread_bytes).drop()
             self.owner.note("client-dropped", why="it does not read")
 
     def _serve(self) -> None:
-        waiting, end = self._waiting, time.monotonic() + TURN_S
+        waiting = self._waiting
+        deadline = time.monotonic() + TURN_S
         for _ in range(REQUESTS_A_TURN):
-            if (client := waiting.popleft()).serve_one():
+            client = waiting.popleft()
+            if client.serve_one():
                 waiting.append(client)
-            if not waiting or time.monotonic() > end:
+            if not waiting or time.monotonic() > deadline:
                 break
         for client in waiting:
             client.transport.pause_reading()
@@ -90,8 +92,8 @@ class Client(asyncio.Protocol):
         self._clients = clients
         self._incoming = FrameReader(MOST_ASKED_BYTES)
         self._requests: Iterator[bytes] = iter(())
-        self._is_held = False
-        """True while its requests wait until it has read."""
+        self._is_throttled = False
+        """True while its requests are held back until it has read its replies."""
         self.follows = False
         self.follows_messages = False
         self.register: tuple[date, Iterator[Extract]] | None = None
@@ -99,7 +101,7 @@ class Client(asyncio.Protocol):
         self.gone = asyncio.Event()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        """Take a place."""
+        """Register the connection and count it against the limit."""
         assert isinstance(transport, asyncio.Transport)
         transport.set_write_buffer_limits(BEHIND_BYTES)
         self.transport = transport
@@ -108,7 +110,7 @@ class Client(asyncio.Protocol):
         self._clients.places.use(transport)
 
     def connection_lost(self, exc: Exception | None) -> None:
-        """Free the place."""
+        """Unregister the connection."""
         self._clients.connected.discard(self)
         self._clients.behind.discard(self)
         self._clients.places.forget(self.transport)
@@ -131,8 +133,8 @@ class Client(asyncio.Protocol):
     def resume_writing(self) -> None:
         """The client has caught up."""
         self._clients.behind.discard(self)
-        if self._is_held:
-            self._is_held = False
+        if self._is_throttled:
+            self._is_throttled = False
             self._clients.queue(self)
 
     def serve_one(self) -> bool:
@@ -140,7 +142,7 @@ class Client(asyncio.Protocol):
         if self.transport.is_closing():
             return False
         if self in self._clients.behind:
-            self._is_held = True
+            self._is_throttled = True
             self.transport.pause_reading()
             return False
         try:
@@ -169,9 +171,9 @@ class Client(asyncio.Protocol):
         """Send a message."""
         self.write(frame(message))
 
-    def write(self, told: bytes) -> None:
+    def write(self, data: bytes) -> None:
         """Send a frame, unless the connection has ended."""
-        self._outgoing.write(told)
+        self._outgoing.write(data)
         if self in self._clients.behind:
             self._clients.limit_unread()
 
@@ -184,6 +186,6 @@ class Client(asyncio.Protocol):
         """Close at once."""
         self.transport.abort()
 
-    def _end(self, reason: str, words: str) -> None:
-        self.reply(Refused(0, reason, words))
+    def _end(self, reason: str, explanation: str) -> None:
+        self.reply(Refused(0, reason, explanation))
         self.close()

@@ -37,10 +37,10 @@ from ipchain.trace.events import KINDS
 
 LENGTH_BYTES: Final = 4
 MOST_ASKED_BYTES: Final = 1024 * 1024
-"""A longer question is refused before it is read."""
+"""A longer request is refused before it is read."""
 
 MOST_TOLD_BYTES: Final = 64 * 1024 * 1024
-"""No answer is longer; the longest is a ledger's end with all its rights."""
+"""No reply is longer; the longest is a ledger's end state with all its rights."""
 
 
 # ---- requests -----------------------------------------------------------------------------------
@@ -118,7 +118,7 @@ class Stop(Struct, frozen=True, array_like=True, tag=209):
 
 
 class SetClockErrors(Struct, frozen=True, array_like=True, tag=210):
-    """Read the time off a clock with these errors from now on. For an office whose clock was given it (`Begin`)."""
+    """Make the office's clock run with these errors from now on. Only if `Begin` supplied its clock."""
 
     call: int
     errors: tuple[ClockError, ...]
@@ -134,7 +134,7 @@ class WantContents(Struct, frozen=True, array_like=True, tag=220):
 
 
 class ShowContents(Struct, frozen=True, array_like=True, tag=221):
-    """Verify a `Disclosure`, given as canonical bytes, against the ledger. With `keep`, store a deposit's contents."""
+    """Verify a `Disclosure` against the ledger. `shown` has its canonical bytes; `keep` stores a deposit's contents."""
 
     call: int
     shown: bytes
@@ -143,7 +143,7 @@ class ShowContents(Struct, frozen=True, array_like=True, tag=221):
 
 
 class KeepContents(Struct, frozen=True, array_like=True, tag=479):
-    """Offer the contents of a deposit from a backup. The office keeps them if they fit its ledger and it lacks them."""
+    """Offer a deposit's contents (`held`) from a backup. The office keeps them if it lacks them and they match."""
 
     call: int
     key: DepositKey
@@ -434,9 +434,9 @@ class Heard(Struct, frozen=True, array_like=True, tag=219):
 
 
 class KeyTold(Struct, frozen=True, array_like=True, tag=224):
-    """The office's newest key of the kind that was asked for, by this ledger with `height` blocks.
+    """The office's newest key for the requested role, according to this ledger with `height` blocks.
 
-    `counts` is False where it was revoked.
+    `counts` is False if the key was revoked.
     """
 
     call: int
@@ -446,7 +446,7 @@ class KeyTold(Struct, frozen=True, array_like=True, tag=224):
 
 
 class EntryTold(Struct, frozen=True):
-    """A right's entry in one register, as `rights.parts.Part`: its state, since when, and the days that matter."""
+    """A right's entry in one register: its state, since when, and the dates that matter."""
 
     office: OfficeId
     state: str
@@ -457,9 +457,9 @@ class EntryTold(Struct, frozen=True):
 
 
 class RightTold(Struct, frozen=True, array_like=True, tag=227):
-    """What this copy of the ledger, with `height` blocks, says of a right. `view` None: it knows none of this name.
+    """The state of a right on this copy of the ledger, with `height` blocks. `view` is None for an unknown right.
 
-    `on` is the legal date of the answer: the one asked about, or that of the registers where that is later.
+    `on` is the legal date of the answer: the requested one, or that of the registers if that is later.
     """
 
     call: int
@@ -518,7 +518,7 @@ class BlockTold(Struct, frozen=True, array_like=True):
 
 
 class BlocksTold(Struct, frozen=True, array_like=True, tag=476):
-    """Blocks without a gap. Long ones make the reply shorter than asked for. `height` is that of the ledger."""
+    """Consecutive blocks; fewer than requested if they are large. `height` is that of the ledger."""
 
     call: int
     height: Height
@@ -565,18 +565,18 @@ _EVENTS: Final[msgpack.Decoder[Event]] = msgpack.Decoder(_EVERY_EVENT)
 
 
 def frame(message: Struct) -> bytes:
-    """A message with its length prefix."""
+    """Encode a message with its length prefix."""
     body = _ENCODER.encode(message)
     return len(body).to_bytes(LENGTH_BYTES, "big") + body
 
 
 def packed(event: Event) -> bytes:
-    """An event as bytes."""
+    """Encode an event as bytes."""
     return _ENCODER.encode(event)
 
 
 def unpacked(event: bytes) -> Event:
-    """The event again. Raises msgspec.MsgspecError for anything else."""
+    """Decode an event. Raises msgspec.MsgspecError for invalid bytes."""
     return _EVENTS.decode(event)
 
 
@@ -584,7 +584,7 @@ _CERTIFICATES: Final = msgpack.Decoder(readable(Certificate))
 
 
 def certificate_of(raw: bytes) -> Certificate:
-    """The certificate of these bytes. Raises msgspec.MsgspecError for anything else."""
+    """Decode a certificate. Raises msgspec.MsgspecError for invalid bytes."""
     return plain(_CERTIFICATES.decode(raw), Certificate)
 
 
@@ -608,49 +608,50 @@ class FrameWriter:
         self._transport = transport
         self._pending: list[bytes] = []
 
-    def write(self, told: bytes) -> None:
+    def write(self, data: bytes) -> None:
         """Queue a frame for the end of this iteration."""
         if not self._pending:
             asyncio.get_running_loop().call_soon(self.flush)
-        self._pending.append(told)
+        self._pending.append(data)
 
     def flush(self) -> None:
         """Write the queued frames now."""
-        said, self._pending = self._pending, []
-        if said and not self._transport.is_closing():
-            self._transport.write(b"".join(said))
+        frames, self._pending = self._pending, []
+        if frames and not self._transport.is_closing():
+            self._transport.write(b"".join(frames))
 
 
 class FrameReader:
     """Splits a byte stream into frames."""
 
-    __slots__ = ("_most_bytes", "_read")
+    __slots__ = ("_buffer", "_max_bytes")
 
-    def __init__(self, most_bytes: int) -> None:
-        self._most_bytes = most_bytes
-        self._read = bytearray()
+    def __init__(self, max_bytes: int) -> None:
+        self._max_bytes = max_bytes
+        self._buffer = bytearray()
 
     def bodies(self, data: bytes) -> Iterator[bytes]:
-        """The bodies that these bytes complete. Raises TooLong before buffering an oversized one."""
-        read, start = self._read, 0
-        read += data
+        """Yield the bodies that these bytes complete. Raises TooLong before buffering an oversized one."""
+        buffer = self._buffer
+        start = 0
+        buffer += data
         try:
-            while len(read) - start >= LENGTH_BYTES:
-                begin = start + LENGTH_BYTES
-                length = int.from_bytes(read[start:begin], "big")
-                if length > self._most_bytes:
-                    raise TooLong(length, self._most_bytes)
-                if begin + length > len(read):
+            while len(buffer) - start >= LENGTH_BYTES:
+                body_start = start + LENGTH_BYTES
+                length = int.from_bytes(buffer[start:body_start], "big")
+                if length > self._max_bytes:
+                    raise TooLong(length, self._max_bytes)
+                if body_start + length > len(buffer):
                     return
-                start = begin + length
-                yield bytes(read[begin:start])
+                start = body_start + length
+                yield bytes(buffer[body_start:start])
         finally:
-            del read[:start]
+            del buffer[:start]
 
 
 @contextmanager
 def short_address(path: Path) -> Iterator[str]:
-    """An address for a socket at this path, which may be longer than the hundred bytes that systems allow."""
+    """Yield an address for a socket at this path, which may be longer than the hundred bytes that systems allow."""
     if len(os.fsencode(path)) <= _LONGEST_ADDRESS:
         yield str(path)
         return

@@ -1,7 +1,7 @@
 """Answers the control socket's requests for rights, filings and blocks.
 
-No answer takes longer on a longer ledger. A filing or a block is told only once it is on disk, so a crash changes no
-answer.
+No answer takes longer on a longer ledger. A filing or a block is reported only once it is on disk, so a crash changes
+no answer.
 """
 
 import asyncio
@@ -33,10 +33,10 @@ from ipchain.rights.right import Right
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, OfficeStarted
 
 MOST_ITEMS: Final = 500
-"""Rights or blocks in one reply."""
+"""The limit of rights or blocks in one reply."""
 
 ENOUGH_BYTES: Final = 256 * 1024
-"""No further block joins a reply whose entries are so long."""
+"""No further block is added once a reply's entries exceed this size."""
 
 LONGEST_WAIT_MS: Final = 60_000
 
@@ -50,93 +50,104 @@ class Readings:
     """The requests that wait for an entry or a block. `notice` must get every event of the office."""
 
     def __init__(self) -> None:
-        self._durable: Height = 0
+        self._durable_height: Height = 0
         self._waiting: dict[str | Height, dict[Callable[[], None], asyncio.TimerHandle]] = {}
         """By the reference or the height that they wait for, each with the timer that ends its wait."""
-        self._count = 0
+        self._waiting_count = 0
 
     def notice(self, event: Event) -> None:
-        """Answer those who wait for this event. An office reports its events when they are durable."""
+        """Answer the requests that wait for this event. An office reports its events when they are durable."""
         if isinstance(event, BlockCommitted | OfficeStarted):
-            self._durable = event.height
+            self._durable_height = event.height
             self._wake(event.height)
         elif isinstance(event, EntryExecuted) and event.signer == event.office:
             self._wake(event.reference)
 
-    def answer(self, me: OfficeId, host: AsyncOfficeHost, asked: Reading, reply: Reply) -> None:
+    def answer(self, me: OfficeId, host: AsyncOfficeHost, request: Reading, reply: Reply) -> None:
         """Reply now, or when the wait is over."""
         office = host.office
-        match asked:
+        match request:
             case ReadRight(call, name, day):
                 reply(right_told(call, office, name, nearest(day)))
             case ReadRights(call, day, first, count, text):
                 names, following = office.registers.page(first, min(count, MOST_ITEMS), text)
-                reply(RightsTold(call, tuple(right_told(call, office, one, nearest(day)) for one in names), following))
+                reply(
+                    RightsTold(call, tuple(right_told(call, office, name, nearest(day)) for name in names), following)
+                )
             case ReadExtracts(call, day, rights):
                 on = max(nearest(day), office.registers.today)
                 reply(RegisterPage(call, on, tuple(office.registers.extracts_named(rights[:MOST_ITEMS], me, on))))
             case ReadFiling(_, reference, wait_ms):
                 is_pending = office.outcome(reference) is None
-                self._after(reference, wait_ms if is_pending else 0, lambda: self._tell_filing(host, asked, reply))
+                self._wait_for(
+                    reference, wait_ms if is_pending else 0, lambda: self._reply_with_filing(host, request, reply)
+                )
             case ReadBlocks(_, first, _, wait_ms):
-                self._after(first, wait_ms if first > self._durable else 0, lambda: reply(self._blocks(office, asked)))
+                self._wait_for(
+                    first,
+                    wait_ms if first > self._durable_height else 0,
+                    lambda: reply(self._read_blocks(office, request)),
+                )
             case _:
-                assert_never(asked)
+                assert_never(request)
 
-    def _tell_filing(self, host: AsyncOfficeHost, asked: ReadFiling, reply: Reply) -> None:
-        told = FilingTold(asked.call, host.office.filed(asked.reference))
-        if told.entry is not None and 0 < told.entry.height <= self._durable:
-            reply(told)
+    def _reply_with_filing(self, host: AsyncOfficeHost, request: ReadFiling, reply: Reply) -> None:
+        response = FilingTold(request.call, host.office.filed(request.reference))
+        if response.entry is not None and 0 < response.entry.height <= self._durable_height:
+            reply(response)
         else:
-            host.when_durable(lambda _at: reply(told))
+            host.when_durable(lambda _at: reply(response))
 
-    def _blocks(self, office: Office, asked: ReadBlocks) -> BlocksTold:
+    def _read_blocks(self, office: Office, request: ReadBlocks) -> BlocksTold:
         blocks: list[BlockTold] = []
         size_bytes = 0
-        for height in range(max(1, asked.first), self._durable + 1)[: min(asked.count, MOST_ITEMS)]:
+        for height in range(max(1, request.first), self._durable_height + 1)[: min(request.count, MOST_ITEMS)]:
             block = office.decisions.chain.at(height)
-            entries = tuple(office.listed(height, *one) for one in enumerate(block.batch.entries))
+            entries = tuple(office.listed(height, *indexed_entry) for indexed_entry in enumerate(block.batch.entries))
             blocks.append(BlockTold(block.header, entries))
-            if (size_bytes := size_bytes + sum(len(one.body) for one in entries)) > ENOUGH_BYTES:
+            size_bytes += sum(len(entry.body) for entry in entries)
+            if size_bytes > ENOUGH_BYTES:
                 break
-        return BlocksTold(asked.call, self._durable, tuple(blocks))
+        return BlocksTold(request.call, self._durable_height, tuple(blocks))
 
-    def _after(self, awaited: str | Height, wait_ms: int, then: Callable[[], None]) -> None:
+    def _wait_for(self, awaited: str | Height, wait_ms: int, callback: Callable[[], None]) -> None:
         def give_up() -> None:
-            self._count -= 1
-            del self._waiting[awaited][then]
+            self._waiting_count -= 1
+            del self._waiting[awaited][callback]
             if not self._waiting[awaited]:
                 del self._waiting[awaited]
-            then()
+            callback()
 
-        if wait_ms and self._count < MOST_WAITING:
-            self._count += 1
+        if wait_ms and self._waiting_count < MOST_WAITING:
+            self._waiting_count += 1
             timer = asyncio.get_running_loop().call_later(min(wait_ms, LONGEST_WAIT_MS) / 1000, give_up)
-            self._waiting.setdefault(awaited, {})[then] = timer
+            self._waiting.setdefault(awaited, {})[callback] = timer
         else:
-            then()
+            callback()
 
     def _wake(self, awaited: str | Height) -> None:
-        for then, timer in self._waiting.pop(awaited, {}).items():
-            self._count -= 1
+        for callback, timer in self._waiting.pop(awaited, {}).items():
+            self._waiting_count -= 1
             timer.cancel()
-            then()
+            callback()
 
 
 def nearest(day: int) -> date:
-    """The date with this ordinal, or the nearest that there is."""
+    """Return the date with this ordinal, clamped to the range of valid dates."""
     return date.fromordinal(min(max(1, day), date.max.toordinal()))
 
 
-def right_told(call: int, office: Office, name: RightId, asked: date) -> RightTold:
-    """The right by the office's own copy, on the day asked for or on the registers' own, whichever is later."""
-    on = max(asked, office.registers.today)
+def right_told(call: int, office: Office, name: RightId, requested_day: date) -> RightTold:
+    """Describe a right as of the requested day, or the registers' current day if that is later."""
+    on = max(requested_day, office.registers.today)
     right, view = office.registers.right(name), office.view(name, on)
-    entries = () if right is None else tuple(_entry(right, part.office, on) for part in right.parts_on(on))
+    entries = (
+        () if right is None else tuple(_build_register_entry(right, part.office, on) for part in right.parts_on(on))
+    )
     return RightTold(call, office.height, on, view, entries)
 
 
-def _entry(right: Right, office: OfficeId, on: date) -> EntryTold:
+def _build_register_entry(right: Right, office: OfficeId, on: date) -> EntryTold:
     part = right.part(office, on)
     assert part is not None
     return EntryTold(

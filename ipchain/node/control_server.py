@@ -181,11 +181,11 @@ class ControlledNode(Owner, Protocol):
         ...
 
     def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
-        """Play a scenario's changes of keys. False outside a live run that changes keys."""
+        """Apply a scenario's key changes. False outside a live run that changes keys."""
         ...
 
     def set_schema(self, version: int) -> bool:
-        """Play a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
+        """Apply a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
         ...
 
     def law_status(self, call: int) -> LawStatus:
@@ -197,7 +197,7 @@ class ControlledNode(Owner, Protocol):
         ...
 
     def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
-        """The event key of an office, by this one's ledger."""
+        """Return the key of an office for a role, according to this office's ledger."""
         ...
 
     def copy(self, to: Path) -> asyncio.Future[None]:
@@ -238,26 +238,26 @@ class ControlServer:
         self._postponed: list[tuple[Client, HandIn]] = []
         self._repeats: dict[str, list[tuple[Client, HandIn]]] = {}
         """For each new reference that is submitted and not answered yet, the later requests with it."""
-        self._not_admitted = ""
+        self._admission_refusal = ""
         self._readings = Readings()
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
 
     async def open(self) -> None:
-        """Listen. The folder is locked, so a socket that lies there is left over. Raises ComputerError."""
-        listening = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+        """Start listening. The folder is locked, so any socket file in it is stale. Raises ComputerError."""
+        listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         try:
             self._path.unlink(missing_ok=True)
             with short_address(self._path) as address:
-                listening.bind(address)
+                listener.bind(address)
             # Before `listen`, so that no client can connect earlier.
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
             self._server = await loop.create_unix_server(
-                partial(Client, self._clients), sock=listening, backlog=ACCEPTS_A_TURN
+                partial(Client, self._clients), sock=listener, backlog=ACCEPTS_A_TURN
             )
             let_many_wait(self._server)
         except OSError as error:
-            listening.close()
+            listener.close()
             raise ComputerError(f"cannot open the control socket {self._path}: {error.strerror or error}") from error
 
     async def close(self) -> None:
@@ -276,34 +276,34 @@ class ControlServer:
             client.drop()
         self._path.unlink(missing_ok=True)
 
-    # ---- what followers are told -----------------------------------------------------------------
+    # ---- notifications ---------------------------------------------------------------------------
 
     def publish_event(self, at: Micros, event: Event) -> None:
         """Send an event to all subscribers, and answer those who wait for it."""
         if type(event) is AdmissionRefused:
-            self._not_admitted = event.reason  # the answer to a refused request follows its event directly
+            self._admission_refusal = event.reason  # the answer to a refused request follows its event directly
         self._readings.notice(event)
         followers = [client for client in self._clients.connected if client.follows]
         if followers:
-            told = frame(Happened(at, packed(event)))
+            data = frame(Happened(at, packed(event)))
             for client in followers:
-                client.write(told)
+                client.write(data)
 
     def publish_message(self, message: Spoke | Heard) -> None:
         """Report a sent or received message to the subscribers of messages."""
         followers = [client for client in self._clients.connected if client.follows_messages]
         if followers:
-            told = frame(message)
+            data = frame(message)
             for client in followers:
-                client.write(told)
+                client.write(data)
 
-    # ---- who asks --------------------------------------------------------------------------------
+    # ---- requests --------------------------------------------------------------------------------
 
     def _handle(self, client: Client, body: bytes) -> None:
         """Handle one request. Raises MsgspecError if it cannot be decoded."""
-        asked = self._decoder.decode(body)
+        request = self._decoder.decode(body)
         node = self._node
-        match asked:
+        match request:
             case Begin(call, started_ns, numerator, denominator):
                 if numerator < 1 or denominator < 1:
                     client.reply(Refused(call, "speed", "the speed must be positive; write 1 and 1 for real time"))
@@ -312,41 +312,43 @@ class ControlServer:
                 else:
                     client.reply(Refused(call, "begun", "this office has already begun"))
             case HandIn():
-                self._hand_in(client, asked)
+                self._hand_in(client, request)
             case WantCertificate(call, right, day, goods):
                 self._answer(client, call, CertificateQuery(right, nearest(day), goods))
             case ShowCertificate(call, raw, day, name):
                 self._answer(client, call, CertificateCheck(certificate_of(raw), nearest(day) if day else None, name))
             case WantCertificateFile(call, right, day, goods):
                 client.reply(
-                    _not_begun(call)
+                    _refuse_not_begun(call)
                     if node.host is None
                     else FileTold(call, node.certificate_file(right, nearest(day), goods))
                 )
             case WantKeysFile(call):
-                client.reply(_not_begun(call) if node.host is None else FileTold(call, node.keys_file()))
+                client.reply(_refuse_not_begun(call) if node.host is None else FileTold(call, node.keys_file()))
             case WantRight(call, right, day):
                 self._answer(client, call, RightQuery(right, nearest(day)))
             case ReadRight() | ReadFiling() | ReadBlocks() | ReadRights() | ReadExtracts():
                 if node.host is None:
-                    client.reply(_not_begun(asked.call))
-                elif isinstance(asked, ReadFiling) and self._may_have_forgotten(node.host.office, asked.reference):
-                    client.reply(Refused(asked.call, "behind", "this office may lack its own entries; ask again later"))
+                    client.reply(_refuse_not_begun(request.call))
+                elif isinstance(request, ReadFiling) and self._may_have_forgotten(node.host.office, request.reference):
+                    client.reply(
+                        Refused(request.call, "behind", "this office may lack its own entries; ask again later")
+                    )
                 else:
-                    self._readings.answer(node.me, node.host, asked, client.reply)
+                    self._readings.answer(node.me, node.host, request, client.reply)
             case MembersQuery(call):
                 client.reply(node.members_told(call))
             case ReadRegister():
-                self._read_register(client, asked)
+                self._read_register(client, request)
             case WantContents(call, entered_by, reference, code):
                 self._answer(client, call, ContentsQuery(entered_by, reference, code))
             case ShowContents(call, raw, keep, code):
                 self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure), keep, code))
             case KeepContents(call) if node.is_catching_up:
                 client.reply(Refused(call, "behind", "it is catching up; repeat this once it has the whole ledger"))
-            case KeepContents(call, key, held):
+            case KeepContents(call, key, contents):
                 try:
-                    node.deposits.restore(key, held)
+                    node.deposits.restore(key, contents)
                     client.reply(Done(call))
                 except OSError as error:
                     client.reply(Refused(call, "disk", f"the contents cannot be stored: {error.strerror or error}"))
@@ -359,10 +361,10 @@ class ControlServer:
                 client.follows, client.follows_messages = True, messages
             case ShowEnd(call, day):
                 if node.host is None:
-                    client.reply(_not_begun(call))
+                    client.reply(_refuse_not_begun(call))
                 else:
-                    shown = node.show_end(nearest(day))
-                    client.reply(EndShown(call, tuple(packed(event) for event in shown)))
+                    events = node.show_end(nearest(day))
+                    client.reply(EndShown(call, tuple(packed(event) for event in events)))
             case SetClockErrors(call, errors):
                 if node.host is None or not node.was_given_its_clock:
                     client.reply(Refused(call, "clock", "this office reads the time off its own computer"))
@@ -390,12 +392,12 @@ class ControlServer:
             case WantKey(call, office, role):
                 client.reply(node.key_told(call, office, role))
             case Copy(call, path):
-                node.copy(Path(path)).add_done_callback(partial(self._copied, client, call))
+                node.copy(Path(path)).add_done_callback(partial(self._reply_to_copy, client, call))
             case Stop(call):
                 client.reply(Done(call))
                 node.stop()
             case _:
-                assert_never(asked)
+                assert_never(request)
 
     def _may_have_forgotten(self, office: Office, reference: str) -> bool:
         return not office.knows(reference) and (self._node.is_catching_up or not self._node.standing(0).may_vote)
@@ -407,10 +409,10 @@ class ControlServer:
             for client, request in postponed:
                 self._hand_in(client, request)
 
-    def _hand_in(self, client: Client, asked: HandIn) -> None:
-        host, call = self._node.host, asked.call
+    def _hand_in(self, client: Client, submission: HandIn) -> None:
+        host, call = self._node.host, submission.call
         if host is None:
-            client.reply(_not_begun(call))
+            client.reply(_refuse_not_begun(call))
             return
         refusal = self._node.refuses_work()
         if refusal is not None:
@@ -420,24 +422,27 @@ class ControlServer:
             client.reply(Refused(call, "overloaded", "too many requests wait for this office to catch up; try later"))
             return
         if self._postponed or self._node.is_catching_up:
-            self._postponed.append((client, asked))
+            self._postponed.append((client, submission))
             return
-        if asked.reference in self._repeats:
+        if submission.reference in self._repeats:
             # The office does not know the reference until it has handled the first request.
-            self._repeats[asked.reference].append((client, asked))
+            self._repeats[submission.reference].append((client, submission))
             return
         try:
-            asked_for = decode_request(asked.verb, asked.payload)
-            on, was_in = date.fromordinal(asked.legal_day), host.office.knows(asked.reference)
+            decoded = decode_request(submission.verb, submission.payload)
+            on = date.fromordinal(submission.legal_day)
+            was_known = host.office.knows(submission.reference)
             if is_to_come(on) and not self._node.was_given_its_clock:
                 client.reply(Refused(call, "date", f"{on} has not begun yet"))
                 return
-            if not (was_in or self._node.was_given_its_clock) and self._gathers(client, asked, asked_for):
+            if not (was_known or self._node.was_given_its_clock) and self._gather_endorsements(
+                client, submission, decoded
+            ):
                 return
             request = (
-                self._sealed(asked_for, asked.reference, host.office)
-                if isinstance(asked_for, ConfidentialRequest)
-                else asked_for
+                self._seal(decoded, submission.reference, host.office)
+                if isinstance(decoded, ConfidentialRequest)
+                else decoded
             )
         except (EncodingError, ValueError, OverflowError) as error:
             client.reply(Refused(call, "request", f"this is no request: {error}"))
@@ -446,63 +451,69 @@ class ControlServer:
             client.reply(Refused(call, "disk", f"the contents cannot be stored: {error.strerror or error}"))
             return
 
-        def told(at: Micros) -> None:
+        def acknowledge(at: Micros) -> None:
             self._node.reach("before-answer")
-            is_in, outcome = host.office.knows(asked.reference), host.office.outcome(asked.reference)
-            if not is_in and isinstance(asked_for, DepositRequest):
-                self._node.cipher.vault.pop((self._node.me, asked.reference), None)
-            entry = host.office.filed(asked.reference)
-            is_other = entry is not None and not is_entry_of(asked_for, entry.body)
-            refusal, height = (outcome or "") if is_in else self._not_admitted, entry.height if entry else 0
+            is_known = host.office.knows(submission.reference)
+            outcome = host.office.outcome(submission.reference)
+            if not is_known and isinstance(decoded, DepositRequest):
+                self._node.cipher.vault.pop((self._node.me, submission.reference), None)
+            entry = host.office.filed(submission.reference)
+            is_other = entry is not None and not is_entry_of(decoded, entry.body)
+            refusal = (outcome or "") if is_known else self._admission_refusal
+            height = entry.height if entry else 0
             client.reply(
-                RequestAccepted(call, at, is_in, was_in or is_other, outcome is None, refusal, is_other, height)
+                RequestAccepted(call, at, is_known, was_known or is_other, outcome is None, refusal, is_other, height)
             )
             self._node.reach_soon("after-answer")
-            for waiting in () if was_in else self._repeats.pop(asked.reference):
-                self._hand_in(*waiting)
+            if not was_known:
+                for waiting_client, repeat in self._repeats.pop(submission.reference):
+                    self._hand_in(waiting_client, repeat)
 
-        if not was_in:
-            self._repeats[asked.reference] = []
-        host.submit(Submitted(asked.legal_day, asked.reference, request), told)
+        if not was_known:
+            self._repeats[submission.reference] = []
+        host.submit(Submitted(submission.legal_day, submission.reference, request), acknowledge)
 
-    def _gathers(self, client: Client, asked: HandIn, request: Request | ConfidentialRequest) -> bool:
-        """True if the request waits for endorsements. It is handed in again when it has them."""
+    def _gather_endorsements(self, client: Client, submission: HandIn, request: Request | ConfidentialRequest) -> bool:
+        """Gather endorsements if the request needs them, and resubmit it afterwards. Return True if it waits."""
 
-        def done(result: Endorsed | str) -> None:
+        def on_gathered(result: Endorsed | str) -> None:
             if isinstance(result, str):
-                client.reply(Refused(asked.call, NOT_ENDORSED, result))
+                client.reply(Refused(submission.call, NOT_ENDORSED, result))
             else:
                 verb, payload = encode_request(with_endorsements(request, result))
-                self._hand_in(client, HandIn(asked.call, asked.legal_day, asked.reference, verb, payload))
+                self._hand_in(
+                    client, HandIn(submission.call, submission.legal_day, submission.reference, verb, payload)
+                )
 
-        endorsing, seen = self._node.endorsing, as_endorsed(request)
-        if is_needed := endorsing.is_needed(asked.reference, seen):
-            endorsing.gather(asked.reference, seen, done)
+        endorsing = self._node.endorsing
+        endorsed = as_endorsed(request)
+        if is_needed := endorsing.is_needed(submission.reference, endorsed):
+            endorsing.gather(submission.reference, endorsed, on_gathered)
         return is_needed
 
-    def _read_register(self, client: Client, asked: ReadRegister) -> None:
+    def _read_register(self, client: Client, request: ReadRegister) -> None:
         """Answer with one page, so that a large register does not keep the office from its peers."""
         if self._node.host is None:
-            client.reply(_not_begun(asked.call))
+            client.reply(_refuse_not_begun(request.call))
             return
-        if asked.is_first or client.register is None:
+        if request.is_first or client.register is None:
             registers = self._node.host.office.registers
-            on = max(nearest(asked.legal_day), registers.today)
+            on = max(nearest(request.legal_day), registers.today)
             client.register = on, registers.extracts((self._node.me,), on)
         on, extracts = client.register
-        client.reply(RegisterPage(asked.call, on, tuple(islice(extracts, PAGE_EXTRACTS))))
+        client.reply(RegisterPage(request.call, on, tuple(islice(extracts, PAGE_EXTRACTS))))
 
-    def _sealed(self, asked: ConfidentialRequest, reference: str, office: Office) -> Request:
-        """The request with its text sealed. Raises EncodingError where that cannot be done."""
+    def _seal(self, request: ConfidentialRequest, reference: str, office: Office) -> Request:
+        """Encrypt the request's text. Raises EncodingError if a reader has no key, or the text is too long."""
         cipher = self._node.cipher
-        abroad = office.registers.neighbours.laws if isinstance(asked, DepositRequest) else ()
-        if strangers := sorted(set(asked.readers).difference(cipher.readers, abroad)):
-            raise EncodingError(f"{strangers[0]} has no key for confidential contents")
-        if len(asked.text.encode()) > MOST_TEXT_BYTES:
+        foreign_offices = office.registers.neighbours.laws if isinstance(request, DepositRequest) else ()
+        if keyless_readers := sorted(set(request.readers).difference(cipher.readers, foreign_offices)):
+            raise EncodingError(f"{keyless_readers[0]} has no key for confidential contents")
+        if len(request.text.encode()) > MOST_TEXT_BYTES:
             raise EncodingError(f"a confidential text has at most {MOST_TEXT_BYTES:,} bytes")
-        return sealed(asked, reference, cipher, is_new=not office.knows(reference))
+        return sealed(request, reference, cipher, is_new=not office.knows(reference))
 
-    def _copied(self, client: Client, call: int, copied: asyncio.Future[None]) -> None:
+    def _reply_to_copy(self, client: Client, call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
         if isinstance(error, StorageStopped):
             self._node.fail(error)
@@ -513,7 +524,7 @@ class ControlServer:
         """Answer a query from the office's own copy of the ledger."""
         host = self._node.host
         if host is None:
-            client.reply(_not_begun(call))
+            client.reply(_refuse_not_begun(call))
             return
         try:
             reply = answer(host.office, self._node.cipher, question)
@@ -523,13 +534,15 @@ class ControlServer:
         if reply.deposit:
             self._node.deposits.check(reply.deposit.key)
         if isinstance(question, ContentsCheck) and question.keep and not reply.reason:
-            kept = question.shown.entry.content
-            reply = reply if self._node.deposits.check((kept.office, kept.reference)) else Answer("wrong-code")
+            content = question.shown.entry.content
+            reply = reply if self._node.deposits.check((content.office, content.reference)) else Answer("wrong-code")
         if reply.disclosed and reply.deposit:
             status = self._node.standing(call)
             if self._node.is_catching_up or not (status.may_vote and status.is_heard):
                 reply = Answer(BEHIND, deposit=reply.deposit)
-        certificate, disclosed = (b"" if one is None else encode(one) for one in (reply.certificate, reply.disclosed))
+        certificate, disclosed = (
+            b"" if value is None else encode(value) for value in (reply.certificate, reply.disclosed)
+        )
         client.reply(
             Answered(
                 call,
@@ -546,7 +559,7 @@ class ControlServer:
         )
 
 
-def _not_begun(call: int) -> Refused:
+def _refuse_not_begun(call: int) -> Refused:
     return Refused(call, "waits", "this office waits to begin")
 
 

@@ -18,12 +18,12 @@ from ipchain.office.office import Office
 from ipchain.problems import truncate
 
 CHECKS_A_TICK: Final = 50
-_NAMED: Final = 5
+_MAX_FAULTS_LISTED: Final = 5
 _CODE_LOST: Final = "without its access code"
 
 
 def repair_advice(office: str, options: str = "") -> str:
-    """The commands that make a deposit whole again."""
+    """Describe the commands that repair a deposit."""
     return (
         f"repair it with 'ipchain contents verify FILE --office {office} --keep{options}' from a file that was "
         f"written with --out, or with 'ipchain contents restore {office} BACKUP{options}'"
@@ -31,7 +31,7 @@ def repair_advice(office: str, options: str = "") -> str:
 
 
 class DepositChecks:
-    """The faults of one office's deposits. `advice` ends the `problem`."""
+    """Tracks the faults of one office's deposits. `advice` is appended to the text of `problem`."""
 
     def __init__(self, office: Office, cipher: TextCipher, vault: GuardedVault, log: Log, advice: str) -> None:
         self._office = office
@@ -49,9 +49,14 @@ class DepositChecks:
         faults = [(key, fault) for key, fault in self._faults.items() if self._is_to_be_kept(key)]
         if not faults:
             return ""
-        named = (f"the deposit '{truncate(name)}' of {by} is {fault}" for (by, name), fault in faults[:_NAMED])
-        more = f", and {len(faults) - _NAMED:,} more need repair" if len(faults) > _NAMED else ""
-        return f"{', '.join(named)}{more}; {self._advice}"
+        descriptions = (
+            f"the deposit '{truncate(name)}' of {office} is {fault}"
+            for (office, name), fault in faults[:_MAX_FAULTS_LISTED]
+        )
+        more = (
+            f", and {len(faults) - _MAX_FAULTS_LISTED:,} more need repair" if len(faults) > _MAX_FAULTS_LISTED else ""
+        )
+        return f"{', '.join(descriptions)}{more}; {self._advice}"
 
     def check_all(self) -> None:
         """Check every deposit now."""
@@ -67,7 +72,7 @@ class DepositChecks:
 
     def check(self, key: DepositKey) -> bool:
         """Check one deposit. False if it needs repair."""
-        fault = self._fault(key) if self._is_to_be_kept(key) else ""
+        fault = self._find_fault(key) if self._is_to_be_kept(key) else ""
         if fault and key not in self._faults:
             self._log.note("deposit-damaged", entered_by=key[0], reference=key[1], found=fault)
         if fault:
@@ -76,10 +81,14 @@ class DepositChecks:
             self._faults.pop(key, None)
         return not fault
 
-    def restore(self, key: DepositKey, held: DepositContents) -> None:
+    def restore(self, key: DepositKey, contents: DepositContents) -> None:
         """Keep these contents if they fit the ledger, and the office lacks them. Raises OSError."""
-        if not (key in self._vault and self.check(key)) and (entry := entry_with_contents(self._office, *key)):
-            check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening), keep=True, code=held.code)
+        if key in self._vault and self.check(key):
+            return
+        if entry := entry_with_contents(self._office, *key):
+            check_disclosure(
+                self._office, self._cipher, Disclosure(entry, contents.opening), keep=True, code=contents.code
+            )
             self.check(key)
 
     def _check_new(self) -> None:
@@ -92,14 +101,15 @@ class DepositChecks:
         is_here = key[0] == self._cipher.office or key in self._vault
         return is_here and key in deposits and not deposits[key].is_erased(deposits.day)
 
-    def _fault(self, key: DepositKey) -> str:
-        held, deposit = self._vault.get(key), self._office.registers.deposits[key]
-        if held is None:
+    def _find_fault(self, key: DepositKey) -> str:
+        contents = self._vault.get(key)
+        deposit = self._office.registers.deposits[key]
+        if contents is None:
             return "damaged" if self._vault.has_file(key) else "missing"
         if key not in self._compared and (entry := entry_with_contents(self._office, *key)):
-            if check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening)):
+            if check_disclosure(self._office, self._cipher, Disclosure(entry, contents.opening)):
                 return "damaged"
             self._compared.add(key)
-        if not self._vault.is_unchanged(key, held):
+        if not self._vault.is_unchanged(key, contents):
             return "damaged"
-        return _CODE_LOST if deposit.asks_code_at(self._cipher.office) and not held.code else ""
+        return _CODE_LOST if deposit.asks_code_at(self._cipher.office) and not contents.code else ""

@@ -47,14 +47,16 @@ class DisclosureFile(
         return "DisclosureFile(text not shown)"
 
 
-def file_of(shown: Disclosure) -> bytes:
-    """The file for a disclosure."""
-    file = DisclosureFile(_NOTE, shown.opening.text, shown.opening.salt, shown.entry.body, shown.entry.signature)
+def file_of(disclosure: Disclosure) -> bytes:
+    """Encode a disclosure as a file."""
+    file = DisclosureFile(
+        _NOTE, disclosure.opening.text, disclosure.opening.salt, disclosure.entry.body, disclosure.entry.signature
+    )
     return msgspec.json.format(msgspec.json.encode(file), indent=2) + b"\n"
 
 
 def shown_in(raw: bytes, name: str) -> Disclosure:
-    """The disclosure in a file. Raises UsageError for any other file."""
+    """Parse the disclosure in a file. Raises UsageError for any other file."""
     try:
         file = msgspec.json.decode(text_in(raw, "cp1252"), type=DisclosureFile)
         entry = SignedTransaction(file.entry, file.signature)
@@ -65,14 +67,14 @@ def shown_in(raw: bytes, name: str) -> Disclosure:
     return Disclosure(entry, Opening(file.text, file.salt))
 
 
-def judged(shown: Disclosure, consortium: ConsortiumFile) -> Judgement:
+def judged(disclosure: Disclosure, consortium: ConsortiumFile) -> Judgement:
     """Verify a disclosure with the consortium file alone."""
-    letter = confidential_contents_of(shown.entry)
-    if letter is None:
+    confidential = confidential_contents_of(disclosure.entry)
+    if confidential is None:
         return "no-contents"
     verifier = consortium.verifier()
-    if not is_signed_by_its_office(shown.entry, verifier.about(0)):
+    if not is_signed_by_its_office(disclosure.entry, verifier.about(0)):
         return "not-signed"
-    if commitment_of(consortium.network, letter.about, shown.opening) != letter.contents.commitment:
+    if commitment_of(consortium.network, confidential.about, disclosure.opening) != confidential.contents.commitment:
         return "another-text"
-    return "as-entered" if is_signed_by_its_office(shown.entry, verifier) else "former-key"
+    return "as-entered" if is_signed_by_its_office(disclosure.entry, verifier) else "former-key"

@@ -1,7 +1,7 @@
-"""A deployed office gathers the endorsements that a request needs, and gives its own to its peers.
+"""Gathers the endorsements (other offices' signatures) that a request needs, and endorses the requests of peers.
 
-It asks all peers, again at every tick, until the next block would take the request. If too few sign, the request is
-refused before it is stored, so its reference stays free.
+A deployed office asks all peers, again at every tick, until the next block would accept the request. If too few sign,
+the request is refused before it is stored, so its reference stays free.
 
 Not here: counting the signatures (`ipchain.office.endorsements`), and runs of a scenario, whose clients gather them
 (`ipchain.scenario_driver.endorsing`).
@@ -58,39 +58,40 @@ class Endorsing:
 
     def tick(self) -> None:
         """Call periodically. Asks again, or gives up."""
-        for name, one in tuple(self._open.items()):
-            one.ticks += 1
-            if not self.is_needed(one.reference, one.request):
-                self._end(name, one.request)
-            elif one.ticks < PATIENCE_TICKS:
-                self._port.broadcast(one.wanted)
+        for statement_digest, gathering in tuple(self._open.items()):
+            gathering.ticks += 1
+            if not self.is_needed(gathering.reference, gathering.request):
+                self._finish(statement_digest, gathering.request)
+            elif gathering.ticks < PATIENCE_TICKS:
+                self._port.broadcast(gathering.wanted)
             else:
-                self._end(name, self._too_few(one.request))
+                self._finish(statement_digest, self._describe_shortfall(gathering.request))
 
     def receive(self, peer: OfficeId, message: EndorsementWanted | EndorsementGiven) -> None:
         """Sign a peer's request, or take its signature."""
         if isinstance(message, EndorsementWanted):
             self._sign(peer, message.statement)
-        elif one := self._open.get(message.statement):
-            one.request = one.request.signed_by(peer, message.signature)
-            if not self.is_needed(one.reference, one.request):
-                self._end(message.statement, one.request)
+        elif gathering := self._open.get(message.statement):
+            gathering.request = gathering.request.signed_by(peer, message.signature)
+            if not self.is_needed(gathering.reference, gathering.request):
+                self._finish(message.statement, gathering.request)
 
-    def _sign(self, peer: OfficeId, said: bytes) -> None:
-        """A peer gets signatures only for what it enters itself."""
+    def _sign(self, peer: OfficeId, encoded_statement: bytes) -> None:
+        """Endorse a peer's statement. A peer gets signatures only for entries that it makes itself."""
         try:
-            _, reference, verb, payload = decode(said, tuple[OfficeId, str, str, bytes])
+            _, reference, verb, payload = decode(encoded_statement, tuple[OfficeId, str, str, bytes])
         except EncodingError:
             return
         if act_named(verb, payload) and (signature := self._office.endorse(peer, reference, verb, payload)):
-            self._port.send(peer, EndorsementGiven(digest(said), signature))
+            self._port.send(peer, EndorsementGiven(digest(encoded_statement), signature))
 
-    def _end(self, name: Digest, result: Endorsed | str) -> None:
-        for done in self._open.pop(name).clients:
-            done(result)
+    def _finish(self, statement_digest: Digest, result: Endorsed | str) -> None:
+        for callback in self._open.pop(statement_digest).clients:
+            callback(result)
 
-    def _too_few(self, request: Endorsed) -> str:
-        act, answered = act_named(request.verb, request.payload), {self._me, *dict(request.endorsements)}
+    def _describe_shortfall(self, request: Endorsed) -> str:
+        act = act_named(request.verb, request.payload)
+        answered = {self._me, *dict(request.endorsements)}
         silent = sorted(set(self._office.state.council.constitution.members) - answered)
         return (
             f"{self._office.state.settings.signatures_for(act)} offices must sign '{act}', and too few did"

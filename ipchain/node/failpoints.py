@@ -29,25 +29,25 @@ STEPS: Final = ("open-store", "count-life", "begin", "answer")
 
 
 def places_of(*protocols: str) -> tuple[str, ...]:
-    """The failpoints of these protocols."""
-    others = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
-    records = (kind for kind in RECORDS if not kind.__module__.startswith(others) and kind is not PluginRecord)
+    """List the names of the failpoints of these protocols."""
+    other_packages = tuple(f"ipchain.consensus.{model}." for model in MODELS if model not in protocols)
+    records = (kind for kind in RECORDS if not kind.__module__.startswith(other_packages) and kind is not PluginRecord)
     messages = (
         kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in NODE_MESSAGES
     )
-    deeds = (
+    steps = (
         *STEPS,
         *(f"keep-{kind.__name__}" for kind in records),
         *(f"say-{kind.__name__}" for kind in messages),
     )
-    return tuple(f"{side}-{step}" for step in deeds for side in ("before", "after"))
+    return tuple(f"{side}-{step}" for step in steps for side in ("before", "after"))
 
 
 PLACES: Final = places_of(*MODELS)
-"""Every name."""
+"""The names of all failpoints."""
 
-_LEFT_AFTER_S: Final = 0.02
-"""A message is under way when the loop has had time to write it."""
+_SEND_DELAY_S: Final = 0.02
+"""How long the event loop gets to send a message before the process is killed."""
 
 
 class Failpoint:
@@ -60,7 +60,7 @@ class Failpoint:
         self._place, _, times = text.partition(":")
         if self._place not in PLACES or not (times or "0").isdecimal():
             raise UsageError(f"there is no place '{text}' to fail at; there are: {', '.join(PLACES)}")
-        self._left = int(times or "0")
+        self._passes_left = int(times or "0")
 
     def reach(self, place: str) -> None:
         """Kill the process if this is the failpoint and its count is reached."""
@@ -70,13 +70,13 @@ class Failpoint:
     def reach_soon(self, place: str) -> None:
         """Like `reach`, after pending output has been sent."""
         if self._is_due(place):
-            asyncio.get_running_loop().call_later(_LEFT_AFTER_S, die)
+            asyncio.get_running_loop().call_later(_SEND_DELAY_S, die)
 
     def _is_due(self, place: str) -> bool:
         if place != self._place:
             return False
-        self._left -= 1
-        return self._left < 0
+        self._passes_left -= 1
+        return self._passes_left < 0
 
 
 def die() -> None:
@@ -92,7 +92,7 @@ class FailingWriter:
         self._failpoint = failpoint
 
     def write(self, records: Sequence[Record], written: OnWritten) -> None:
-        """Make them durable, if it gets that far."""
+        """Write the records, unless the failpoint kills the process."""
         kinds = [type(record).__name__ for record in records]
         for kind in kinds:
             self._failpoint.reach(f"before-keep-{kind}")
@@ -112,17 +112,17 @@ class FailingPort:
         self._failpoint = failpoint
 
     def send(self, to: OfficeId, message: Message) -> None:
-        """To one other member, if it gets that far."""
+        """Send to one member, unless the failpoint kills the process."""
         self._failpoint.reach(f"before-say-{type(message).__name__}")
         self._port.send(to, message)
         self._failpoint.reach_soon(f"after-say-{type(message).__name__}")
 
     def broadcast(self, message: Message) -> None:
-        """To every other member, if it gets that far."""
+        """Send to all other members, unless the failpoint kills the process."""
         self._failpoint.reach(f"before-say-{type(message).__name__}")
         self._port.broadcast(message)
         self._failpoint.reach_soon(f"after-say-{type(message).__name__}")
 
     def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest message that waits."""
+        """Return the oldest waiting message."""
         return self._port.next()

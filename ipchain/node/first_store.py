@@ -18,18 +18,18 @@ from ipchain.node.storage.opening import create_store
 from ipchain.node.storage.quarantine_marks import DATABASE
 from ipchain.recovery.record_chain import StoreIdentity
 
-_MARK: Final = "had-a-store."
-_WORDS: Final = "This key was given a store in '{}'. Should that be lost, the key must not get an empty one.\n"
+_MARKER_PREFIX: Final = "had-a-store."
+_MARKER_TEXT: Final = "This key was given a store in '{}'. Should that be lost, the key must not get an empty one.\n"
 
 
 def new_key_words(office: str, keys: Path, consortium: str) -> str:
-    """The command that replaces the consensus key in the folder `keys` by means of the recovery key."""
+    """Format the command that replaces the consensus key in the folder `keys` by means of the recovery key."""
     return replacing_command(office, KeyRole.CONSENSUS, keys, consortium)
 
 
 def had_store(keys: Path, identity: StoreIdentity) -> bool:
     """True if the folder `keys` has the marker of this store."""
-    return (keys / _mark_of(identity)).exists()
+    return (keys / _format_marker_name(identity)).exists()
 
 
 def give_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
@@ -53,12 +53,12 @@ def remember_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
     if not (data / DATABASE).exists() or had_store(keys, identity):
         return
     try:
-        put_file(FolderOnDisk(keys), _mark_of(identity), _WORDS.format(data).encode())
+        put_file(FolderOnDisk(keys), _format_marker_name(identity), _MARKER_TEXT.format(data).encode())
     except OSError as error:
         raise ComputerError(
             f"cannot write down in {keys} that there is a store: {error.strerror or error}; let the office write there"
         ) from error
 
 
-def _mark_of(identity: StoreIdentity) -> str:
-    return f"{_MARK}{identity.genesis.hex()}"
+def _format_marker_name(identity: StoreIdentity) -> str:
+    return f"{_MARKER_PREFIX}{identity.genesis.hex()}"

@@ -71,13 +71,13 @@ class Timers:
         self,
         clock: RunClock,
         fire: Callable[[str, int], None],
-        rang: Callable[[Micros, Micros], None] | None,
+        on_fired: Callable[[Micros, Micros], None] | None,
         holds: Callable[[], bool] | None = None,
     ) -> None:
         self._clock = clock
         self._fire = fire
         self._holds = holds
-        self._on_fired = rang
+        self._on_fired = on_fired
         self._running: dict[str, _Timer] = {}
         self._settings = 0
 
@@ -163,9 +163,9 @@ class Submitted(Struct, frozen=True, tag="handed-in"):
 Input = Started | Heard | TimerFired | Submitted
 
 
-def give(office: Office, now: Micros, one: Input) -> Sequence[Effect]:
+def give(office: Office, now: Micros, office_input: Input) -> Sequence[Effect]:
     """Pass one input to an office and return its effects."""
-    match one:
+    match office_input:
         case Heard(sender, message):
             return office.receive(now, sender, message)
         case TimerFired(timer):
@@ -175,7 +175,7 @@ def give(office: Office, now: Micros, one: Input) -> Sequence[Effect]:
         case Started():
             return office.start(now)
         case _:
-            assert_never(one)
+            assert_never(office_input)
 
 
 class Port(Protocol):
@@ -185,11 +185,11 @@ class Port(Protocol):
     """
 
     def send(self, to: OfficeId, message: Message) -> None:
-        """To one other member."""
+        """Send to one other member."""
         ...
 
     def broadcast(self, message: Message) -> None:
-        """To every other member."""
+        """Send to every other member."""
         ...
 
     def next(self) -> tuple[OfficeId, Message] | None:
@@ -276,22 +276,22 @@ class AsyncOfficeHost:
         self._is_paused = False
         self._is_over = False
 
-    # ---- what its owner asks ---------------------------------------------------------------------
+    # ---- public interface ------------------------------------------------------------------------
 
     def start(self) -> None:
         """Start the office."""
         self._own.append((Started(), None))
         self.wake()
 
-    def submit(self, request: Submitted, told: Callable[[Micros], None]) -> None:
-        """Pass a request to the office. `told` is called once its result is durable; never after a crash."""
-        self._own.append((request, told))
+    def submit(self, request: Submitted, on_durable: Callable[[Micros], None]) -> None:
+        """Pass a request to the office. `on_durable` is called once its result is durable; never after a crash."""
+        self._own.append((request, on_durable))
         self.wake()
 
-    def when_durable(self, then: Callable[[Micros], None]) -> None:
-        """Call `then` once everything that the office knows now is durable; never after a crash."""
+    def when_durable(self, callback: Callable[[Micros], None]) -> None:
+        """Call `callback` once everything that the office knows now is durable; never after a crash."""
         if not self._is_over:
-            self._output(then)
+            self._output(callback)
 
     def hear(self, sender: OfficeId, message: Message) -> None:
         """Pass a message to the office that did not come through its port."""
@@ -305,7 +305,7 @@ class AsyncOfficeHost:
             asyncio.get_running_loop().call_soon(self._turn)
 
     def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
-        """From now on the office reads the time off a clock with these errors."""
+        """Make the office's clock run with these errors from now on."""
         if self.wrong_clock is None:
             self.wrong_clock = OfficeClock(now)
         self.wrong_clock.set(now, errors)
@@ -355,44 +355,46 @@ class AsyncOfficeHost:
         self._is_at_work = True
         try:
             self._release()
-            more = self._work()
+            has_more = self._handle_waiting_inputs()
             self._write()
             self._release()
-        except Exception as error:  # noqa: BLE001 - whatever it is, it is our bug and ends this life, loudly
+        except Exception as error:  # noqa: BLE001 - any error here is our bug, so stop the office and report it
             self._fail(error)
             return
         finally:
             self._is_at_work = False
-        if more:
+        if has_more:
             self.wake()
 
-    def _work(self) -> bool:
+    def _handle_waiting_inputs(self) -> bool:
         """Handle up to `INPUTS_A_TURN` inputs. True if more may be waiting."""
         for _ in range(INPUTS_A_TURN):
             if self._own:
-                self._own_input(*self._own.popleft())
+                self._handle_local_input(*self._own.popleft())
                 continue
-            heard = self._port.next()
-            if heard is None:
+            received = self._port.next()
+            if received is None:
                 return False
-            self._give(Heard(*heard))
+            self._handle_input(Heard(*received))
         return True
 
-    def _own_input(self, one: Input, of: int | Callable[[Micros], None] | None) -> None:
-        if isinstance(one, TimerFired):
-            assert isinstance(of, int)
-            if not self._timers.take(one.timer, of):
+    def _handle_local_input(
+        self, office_input: Input, setting_or_callback: int | Callable[[Micros], None] | None
+    ) -> None:
+        if isinstance(office_input, TimerFired):
+            assert isinstance(setting_or_callback, int)
+            if not self._timers.take(office_input.timer, setting_or_callback):
                 return  # cancelled, or set again, while it waited here
-        self._give(one)
-        if isinstance(one, Submitted) and callable(of):
-            self._output(of)
+        self._handle_input(office_input)
+        if isinstance(office_input, Submitted) and callable(setting_or_callback):
+            self._output(setting_or_callback)
 
-    def _give(self, one: Input) -> None:
+    def _handle_input(self, office_input: Input) -> None:
         now = self._clock.now()
-        told = now if self.wrong_clock is None else self.wrong_clock.reads(now)
-        effects = give(self.office, told, one)
+        office_time = now if self.wrong_clock is None else self.wrong_clock.reads(now)
+        effects = give(self.office, office_time, office_input)
         if self._recorder is not None:
-            self._recorder(told, one, effects)
+            self._recorder(office_time, office_input, effects)
         for effect in effects:
             # By type, the most frequent first: a block has an event for each of its entries.
             kind = type(effect)
@@ -413,7 +415,7 @@ class AsyncOfficeHost:
         if not self._is_at_work:
             self.wake()
 
-    # ---- what leaves, and when -------------------------------------------------------------------
+    # ---- outputs and durability ------------------------------------------------------------------
 
     def _output(self, output: Output) -> None:
         """Emit an output now, or once all records requested so far are durable."""
@@ -443,9 +445,9 @@ class AsyncOfficeHost:
 
     def _release(self) -> None:
         """Emit, in order, the held outputs whose records are now durable."""
-        held = self._held
-        while held and held[0][0] <= self._durable and not self._is_over:
-            self._emit(held.popleft()[1])
+        outputs = self._held
+        while outputs and outputs[0][0] <= self._durable and not self._is_over:
+            self._emit(outputs.popleft()[1])
 
     def _emit(self, output: Output) -> None:
         match output:

@@ -1,4 +1,4 @@
-"""The instance numbers of a data folder: each is stored before a frame carries it.
+"""The instance numbers of a data folder. Each start takes a new one, and stores it before a frame carries it.
 
 | file | content |
 | life | the newest number |
@@ -25,7 +25,7 @@ from ipchain.recovery.restart import OBJECTION_STEP
 _NEWEST: Final = "life"
 _LATEST: Final = "instances"
 _LOCATION: Final = "location"
-_MOST_KEPT: Final = 1000
+_MAX_HISTORY: Final = 1000
 
 _STEP_BYTES: Final = 4
 """The size of the random step in microseconds: about an hour at most, so that numbers stay near the clock."""
@@ -36,11 +36,12 @@ class Instances:
 
     def __init__(self, path: Path) -> None:
         self._path = path
-        newest, self.latest = self._numbers(_NEWEST), self._numbers(_LATEST)
+        newest = self._read_numbers(_NEWEST)
+        self.latest = self._read_numbers(_LATEST)
         if newest and newest[0] not in self.latest:
             self.latest = newest  # written by a version that keeps no list
         self._is_unnumbered = not self.latest
-        self.may_be_copy = bool(self.latest) and self._read(_LOCATION) != _location(path)
+        self.may_be_copy = bool(self.latest) and self._read(_LOCATION) != _identify_location(path)
         """True if the folder was copied or moved, or the computer restarted."""
         self.raise_above(max(self.latest, default=0))
 
@@ -52,23 +53,27 @@ class Instances:
     def raise_above(self, number: int, *, objects: bool = False) -> None:
         """Choose and store a higher number; see `restart.RaiseInstance`."""
         step = 1 + int.from_bytes(randombytes(_STEP_BYTES))
-        chosen = number + 1 + step % OBJECTION_STEP if objects else next_instance(number, time.time_ns() // 1000, step)
+        new_number = (
+            number + 1 + step % OBJECTION_STEP if objects else next_instance(number, time.time_ns() // 1000, step)
+        )
         # A folder that lost both files may have used `number` itself, so its list begins anew.
         earlier = () if self._is_unnumbered else self.latest
-        latest = (*earlier, chosen)[-_MOST_KEPT:]
-        self._write(_LATEST, "".join(f"{one}\n" for one in latest).encode())
+        latest = (*earlier, new_number)[-_MAX_HISTORY:]
+        self._write(_LATEST, "".join(f"{instance}\n" for instance in latest).encode())
         self._write(_NEWEST, f"{latest[-1]}\n".encode())
         self.latest = latest
 
     def store_location(self) -> None:
-        """The office votes from here, so the next start here need not wait for an original."""
+        """Record that the office votes from this location, so that its next start is not taken for a copy."""
         self._is_unnumbered = False
-        if self._read(_LOCATION) != (location := _location(self._path)):
+        if self._read(_LOCATION) != (location := _identify_location(self._path)):
             self._write(_LOCATION, location)
 
-    def _numbers(self, name: str) -> tuple[int, ...]:
+    def _read_numbers(self, name: str) -> tuple[int, ...]:
         words = self._read(name).split()
-        return tuple(map(int, words)) if all(word.isdigit() and len(word) < 19 for word in words) else ()
+        if all(word.isdigit() and len(word) < 19 for word in words):
+            return tuple(map(int, words))
+        return ()
 
     def _read(self, name: str) -> bytes:
         with suppress(OSError):
@@ -82,7 +87,7 @@ class Instances:
             raise ComputerError(f"cannot write {self._path / name}: {error.strerror or error}") from error
 
 
-def _location(path: Path) -> bytes:
+def _identify_location(path: Path) -> bytes:
     boot = ""
     with suppress(OSError):  # Linux only; it tells cloned virtual machines apart
         boot = Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()

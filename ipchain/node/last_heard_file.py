@@ -25,7 +25,7 @@ class LastHeardFile:
         self.proofs: dict[OfficeId, bytes] = {}
         with suppress(OSError):
             self._file = os.open(folder / NAME, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
-            self.proofs = {peer: os.pread(self._file, SHOWN_BYTES, at) for peer, at in self._offsets.items()}
+            self.proofs = {peer: os.pread(self._file, SHOWN_BYTES, offset) for peer, offset in self._offsets.items()}
 
     def write(self, peer: OfficeId, proof: bytes) -> None:
         """Replace the peer's slot, if the proof is new."""

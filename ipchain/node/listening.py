@@ -1,8 +1,8 @@
-"""Listening sockets of an office: how many connections they keep, and how they close.
+"""Limits the connections of an office's listening sockets, and closes these sockets cleanly.
 
 Every connection takes a file descriptor, and an office without one cannot write to its disk. So a socket keeps a
 limited number. A new client is always served, at the cost of an old one, since clients that leak connections never
-free a place.
+free a slot.
 """
 
 import asyncio
@@ -19,10 +19,10 @@ _BACKLOG: Final = 4096
 
 
 class Connections:
-    """At most `most` connections, and fewer in proportion where the process may open under 1,024 files."""
+    """Keeps at most `limit` connections, and proportionally fewer if the process may open under 1,024 files."""
 
-    def __init__(self, most: int, on_drop: Callable[[], None] = lambda: None) -> None:
-        self._most = max(2, min(most, most * os.sysconf("SC_OPEN_MAX") // 1024))
+    def __init__(self, limit: int, on_drop: Callable[[], None] = lambda: None) -> None:
+        self._limit = max(2, min(limit, limit * os.sysconf("SC_OPEN_MAX") // 1024))
         self._on_drop = on_drop
         self._ranks: dict[asyncio.WriteTransport, int] = {}
         """The least recently used first."""
@@ -31,22 +31,22 @@ class Connections:
         """Note a new or active connection. Above the limit, close the lowest in rank of the less active half."""
         self.forget(transport)
         self._ranks[transport] = rank
-        if len(self._ranks) > self._most:
-            dropped = min(islice(self._ranks, self._most // 2), key=self._ranks.__getitem__)
+        if len(self._ranks) > self._limit:
+            dropped = min(islice(self._ranks, self._limit // 2), key=self._ranks.__getitem__)
             self.forget(dropped)
             dropped.abort()
             self._on_drop()
 
     def forget(self, transport: asyncio.WriteTransport) -> None:
-        """Free the place of a connection that has ended."""
+        """Free the slot of a connection that has ended."""
         self._ranks.pop(transport, None)
 
 
 def let_many_wait(server: asyncio.Server) -> None:
-    """Lengthen the kernel's queue, which asyncio makes as short as `ACCEPTS_A_TURN`. Who waits there costs nothing."""
-    for listening in server.sockets:
-        with listening.dup() as same:
-            same.listen(_BACKLOG)
+    """Lengthen the kernel's accept queue, which asyncio keeps very short. A queued client costs nothing."""
+    for listener in server.sockets:
+        with listener.dup() as duplicate:
+            duplicate.listen(_BACKLOG)
 
 
 def stop_listening(server: asyncio.Server) -> None:
@@ -56,6 +56,6 @@ def stop_listening(server: asyncio.Server) -> None:
     stays open until it is collected, and its client waits.
     """
     loop = server.get_loop()
-    for listening in server.sockets:
-        loop.remove_reader(listening.fileno())
+    for listener in server.sockets:
+        loop.remove_reader(listener.fileno())
     loop.call_soon(server.close)

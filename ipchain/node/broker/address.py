@@ -23,7 +23,7 @@ from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.storage.disk import chown_advice
 from ipchain.text_files import text_in
 
-_PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
+_DEFAULT_PORTS: Final = {"mqtts": 8883, "mqtt": 1883}
 """URL schemes with their default ports (IANA)."""
 
 
@@ -49,9 +49,15 @@ def broker_address(text: str) -> BrokerAddress:
         (parts.hostname or "").encode("idna")  # refuses empty and overlong labels
     except ValueError as error:
         raise UsageError(f'"{text}" is no broker\'s address ({error}); {example}') from error
-    if parts.scheme not in _PORTS or not parts.hostname or parts.path or parts.query or parts.username is not None:
+    if (
+        parts.scheme not in _DEFAULT_PORTS
+        or not parts.hostname
+        or parts.path
+        or parts.query
+        or parts.username is not None
+    ):
         raise UsageError(f'"{text}" is no broker\'s address; {example}')
-    address = BrokerAddress(parts.hostname, port or _PORTS[parts.scheme], secured=parts.scheme == "mqtts")
+    address = BrokerAddress(parts.hostname, port or _DEFAULT_PORTS[parts.scheme], secured=parts.scheme == "mqtts")
     if not address.secured and not is_loopback(address.host):
         raise UsageError(f"{address} would be open to everybody on the way; use mqtts://, or a broker on this computer")
     return address
@@ -69,7 +75,7 @@ AUTHORITY: Final = "authority.pem"
 CERTIFICATE: Final = "certificate.pem"
 KEY: Final = "key.pem"
 
-_OTHERS: Final = 0o077
+_GROUP_AND_OTHER_BITS: Final = 0o077
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,30 +85,30 @@ class Credentials:
     folder: Path
 
     def context(self) -> ssl.SSLContext:
-        """A client context: TLS 1.2 or later, only this authority, host name checked.
+        """Create a client context: TLS 1.2 or later, only this authority, host name checked.
 
         Raises BrokerProblem if a file is missing or damaged, or if other users can read the key.
         """
-        return self._context(ssl.PROTOCOL_TLS_CLIENT)
+        return self._create_context(ssl.PROTOCOL_TLS_CLIENT)
 
     def context_of_broker(self) -> ssl.SSLContext:
-        """A server context that requires a client certificate of this authority. Raises BrokerProblem."""
-        context = self._context(ssl.PROTOCOL_TLS_SERVER)
+        """Create a server context that requires a client certificate of this authority. Raises BrokerProblem."""
+        context = self._create_context(ssl.PROTOCOL_TLS_SERVER)
         context.verify_mode = ssl.CERT_REQUIRED
         return context
 
-    def _context(self, side: int) -> ssl.SSLContext:
+    def _create_context(self, side: int) -> ssl.SSLContext:
         key = self.folder / KEY
         try:
-            if key.stat().st_mode & _OTHERS:
+            if key.stat().st_mode & _GROUP_AND_OTHER_BITS:
                 mode = stat.S_IMODE(key.stat().st_mode)
                 raise BrokerProblem(f"{key} can be read by others (mode {mode:04o}); run: chmod 600 {key}")
             context = ssl.SSLContext(side)
             context.minimum_version = ssl.TLSVersion.TLSv1_2
             with _as_pem(self.folder / AUTHORITY) as authority:
                 context.load_verify_locations(authority)
-            with _as_pem(self.folder / CERTIFICATE) as certificate, _as_pem(key) as secret:
-                context.load_cert_chain(certificate, secret)
+            with _as_pem(self.folder / CERTIFICATE) as certificate, _as_pem(key) as private_key:
+                context.load_cert_chain(certificate, private_key)
         except ssl.SSLError as error:
             raise BrokerProblem(
                 f"the files in {self.folder} are damaged or do not belong together ({error.reason or error}); "
@@ -119,13 +125,13 @@ class Credentials:
 
 
 def pem_in(path: Path) -> bytes:
-    """The file in the one encoding that TLS libraries read. Raises OSError."""
+    """Read a PEM file and normalise its encoding and line ends, so that TLS libraries accept it. Raises OSError."""
     return "".join(f"{line.strip()}\n" for line in text_in(path.read_bytes()).splitlines() if line.strip()).encode()
 
 
 @contextmanager
 def _as_pem(path: Path) -> Iterator[str]:
-    """Yield the name of the file, or of a pipe with its `pem_in`, which can be read once.
+    """Yield the file's name, or that of a pipe from which its normalised content can be read once.
 
     `ssl` takes a key from a file only, and a temporary file would leave a copy of the key on the disk.
     """

@@ -42,7 +42,7 @@ class Authority:
     """The authority in a folder: its key, its certificate, its list of revoked certificates."""
 
     def __init__(self, folder: Path) -> None:
-        """Read it. Raises BrokerProblem when it is missing or damaged."""
+        """Load the authority. Raises BrokerProblem if it is missing or damaged."""
         self._folder = folder
         try:
             key = serialization.load_pem_private_key(pem_in(folder / KEY), None)
@@ -64,11 +64,11 @@ class Authority:
 
     @classmethod
     def make(cls, folder: Path, network: str, now: datetime | None = None) -> "Authority":
-        """A new authority for the network of that name, in a folder that has none."""
+        """Create an authority for the network, in a folder that has none."""
         key = ec.generate_private_key(ec.SECP256R1())
         name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"{network} authority")])
-        began = now or datetime.now(UTC)
-        only_signs = x509.KeyUsage(
+        valid_from = now or datetime.now(UTC)
+        key_usage = x509.KeyUsage(
             digital_signature=False,
             content_commitment=False,
             key_encipherment=False,
@@ -80,65 +80,67 @@ class Authority:
             decipher_only=False,
         )
         certificate = (
-            _certificate(name, name, key.public_key(), began, began + AUTHORITY_LASTS)
+            _certificate(name, name, key.public_key(), valid_from, valid_from + AUTHORITY_LASTS)
             .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
-            .add_extension(only_signs, critical=True)
+            .add_extension(key_usage, critical=True)
             .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(key.public_key()), critical=False)
             .sign(key, hashes.SHA256())
         )
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / KEY, _private(key))
+        write_private(folder / KEY, _encode_private_key(key))
         write_private(folder / AUTHORITY, certificate.public_bytes(serialization.Encoding.PEM))
-        write_private(folder / REVOKED, _list(certificate, key, ()).public_bytes(serialization.Encoding.PEM))
+        write_private(
+            folder / REVOKED, _build_revocation_list(certificate, key, ()).public_bytes(serialization.Encoding.PEM)
+        )
         return cls(folder)
 
     def for_office(self, folder: Path, office: str, now: datetime | None = None) -> None:
         """Issue a new key and certificate for the office, replacing those in the folder."""
         certificate = self._issue(folder, office, ExtendedKeyUsageOID.CLIENT_AUTH, (), now)
-        write_private(_copy(self._folder, office), certificate)
+        write_private(_issued_path(self._folder, office), certificate)
 
     def for_broker(self, folder: Path, addresses: Sequence[str], now: datetime | None = None) -> None:
-        """A new key and certificate for the broker, which offices reach under these addresses."""
-        names = tuple(_general_name(address) for address in dict.fromkeys(addresses))
+        """Issue a new key and certificate for the broker, which offices reach under these addresses."""
+        names = tuple(_parse_general_name(address) for address in dict.fromkeys(addresses))
         self._issue(folder, "broker", ExtendedKeyUsageOID.SERVER_AUTH, names, now)
         self.copy_revoked(folder)
 
     def extend(self) -> None:
         """Renew the authority's own certificate unless it is valid for the whole life of a new certificate.
 
-        One that was made under a clock that was ahead is not valid yet, nor is such a revocation list.
+        A certificate or revocation list that was made while the clock was ahead is not valid yet, and is renewed too.
         """
-        now, own = datetime.now(UTC), self._certificate
-        began = max(own.not_valid_before_utc, self._revoked.last_update_utc)
-        if began <= now and own.not_valid_after_utc > now + CERTIFICATE_LASTS + _CLOCKS_DIFFER:
+        now, certificate = datetime.now(UTC), self._certificate
+        valid_from = max(certificate.not_valid_before_utc, self._revoked.last_update_utc)
+        if valid_from <= now and certificate.not_valid_after_utc > now + CERTIFICATE_LASTS + _CLOCKS_DIFFER:
             return
-        self._certificate = self._renewed(self._certificate, AUTHORITY_LASTS)
-        self._revoked = _list(self._certificate, self._key, tuple(self._revoked))
+        self._certificate = self._renew(self._certificate, AUTHORITY_LASTS)
+        self._revoked = _build_revocation_list(self._certificate, self._key, tuple(self._revoked))
         # The list first: after an interruption, the old certificate makes the next call repeat both.
         self.copy_revoked(self._folder)
-        write_private(self._folder / AUTHORITY, _pem(self._certificate))
+        write_private(self._folder / AUTHORITY, _encode_certificates(self._certificate))
 
     def renew_office(self, folder: Path, office: str) -> None:
         """Issue a new certificate for the office's present key, which need not be in the folder."""
-        issued = _read(_copy(self._folder, office))
+        issued = _read(_issued_path(self._folder, office))
         if self._revoked.get_revoked_certificate_by_serial_number(issued[0].serial_number) is not None:
             command = f"ipchain network revoke {office} --folder {shlex.quote(str(self._folder.parent))}"
             raise BrokerProblem(f"the key of {office} is revoked; run '{command}' once more")
         _check_key(folder, issued[0])
-        renewed = self._renewed(issued[0], CERTIFICATE_LASTS)
+        renewed = self._renew(issued[0], CERTIFICATE_LASTS)
         # Recorded before it is handed out, so that `revoke` finds every certificate of this key.
-        write_private(_copy(self._folder, office), _pem(renewed, *issued))
+        write_private(_issued_path(self._folder, office), _encode_certificates(renewed, *issued))
         self._install(folder, renewed)
 
     def renew_broker(self, folder: Path) -> None:
         """Issue a new certificate for the broker's present key and addresses."""
-        present = _read(folder / CERTIFICATE)[0]
-        _check_key(folder, present)
-        self._install(folder, self._renewed(present, CERTIFICATE_LASTS))
+        current = _read(folder / CERTIFICATE)[0]
+        _check_key(folder, current)
+        self._install(folder, self._renew(current, CERTIFICATE_LASTS))
         self.copy_revoked(folder)
 
     def check_serves(self, broker: Path) -> None:
-        """Raise BrokerProblem unless it is valid today, is this broker's authority, and knows all its revocations."""
+        """Raise BrokerProblem unless the authority is valid today, certified the broker and has all its revocations."""
         if not self._certificate.not_valid_before_utc <= datetime.now(UTC) <= self._certificate.not_valid_after_utc:
             raise BrokerProblem(f"the authority in {self._folder} is not valid today; check the clock, and {RENEW}")
         try:
@@ -146,8 +148,10 @@ class Authority:
         except (ValueError, InvalidSignature) as error:
             raise BrokerProblem(f"the authority in {self._folder} is of another network; restore this one's") from error
         with suppress(OSError, ValueError):  # a list that cannot be read is replaced
-            served = {one.serial_number for one in x509.load_pem_x509_crl((broker / REVOKED).read_bytes())}
-            if served - {one.serial_number for one in self._revoked}:
+            revoked_at_broker = {
+                entry.serial_number for entry in x509.load_pem_x509_crl((broker / REVOKED).read_bytes())
+            }
+            if revoked_at_broker - {entry.serial_number for entry in self._revoked}:
                 raise BrokerProblem(
                     f"the authority in {self._folder} is an old copy, which would let a revoked certificate in again; "
                     "restore the one with which 'ipchain network revoke' last ran"
@@ -155,9 +159,12 @@ class Authority:
 
     def revoke(self, office: str) -> None:
         """Revoke all certificates of the office's key. The broker needs `copy_revoked` and a restart."""
-        entry = x509.RevokedCertificateBuilder().revocation_date(datetime.now(UTC))
-        entries = (entry.serial_number(one.serial_number).build() for one in _read(_copy(self._folder, office)))
-        self._revoked = _list(self._certificate, self._key, (*self._revoked, *entries))
+        builder = x509.RevokedCertificateBuilder().revocation_date(datetime.now(UTC))
+        entries = (
+            builder.serial_number(certificate.serial_number).build()
+            for certificate in _read(_issued_path(self._folder, office))
+        )
+        self._revoked = _build_revocation_list(self._certificate, self._key, (*self._revoked, *entries))
         write_private(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
 
     def copy_revoked(self, folder: Path) -> None:
@@ -173,13 +180,15 @@ class Authority:
         now: datetime | None,
     ) -> bytes:
         key = ec.generate_private_key(ec.SECP256R1())
-        began = now or datetime.now(UTC)
-        number = f"{x509.random_serial_number():040x}"
+        valid_from = now or datetime.now(UTC)
+        serial_number = f"{x509.random_serial_number():040x}"
         subject = x509.Name(
-            [x509.NameAttribute(NameOID.COMMON_NAME, name), x509.NameAttribute(NameOID.SERIAL_NUMBER, number)]
+            [x509.NameAttribute(NameOID.COMMON_NAME, name), x509.NameAttribute(NameOID.SERIAL_NUMBER, serial_number)]
         )
         builder = (
-            _certificate(subject, self._certificate.subject, key.public_key(), began, began + CERTIFICATE_LASTS)
+            _certificate(
+                subject, self._certificate.subject, key.public_key(), valid_from, valid_from + CERTIFICATE_LASTS
+            )
             .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
             .add_extension(x509.ExtendedKeyUsage([role]), critical=False)
             .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key()), critical=False)
@@ -187,14 +196,14 @@ class Authority:
         if addresses:
             builder = builder.add_extension(x509.SubjectAlternativeName(addresses), critical=False)
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / KEY, _private(key))
+        write_private(folder / KEY, _encode_private_key(key))
         certificate = builder.sign(self._key, hashes.SHA256())
         self._install(folder, certificate)
-        return _pem(certificate)
+        return _encode_certificates(certificate)
 
-    def _renewed(self, old: x509.Certificate, lasts: timedelta) -> x509.Certificate:
+    def _renew(self, old: x509.Certificate, lifetime: timedelta) -> x509.Certificate:
         now = datetime.now(UTC)
-        builder = _certificate(old.subject, old.issuer, old.public_key(), now, now + lasts)
+        builder = _certificate(old.subject, old.issuer, old.public_key(), now, now + lifetime)
         for extension in old.extensions:
             if not isinstance(extension.value, x509.SubjectKeyIdentifier):
                 builder = builder.add_extension(extension.value, extension.critical)
@@ -202,13 +211,13 @@ class Authority:
 
     def _install(self, folder: Path, certificate: x509.Certificate) -> None:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / CERTIFICATE, _pem(certificate))
-        write_private(folder / AUTHORITY, _pem(self._certificate))
+        write_private(folder / CERTIFICATE, _encode_certificates(certificate))
+        write_private(folder / AUTHORITY, _encode_certificates(self._certificate))
 
 
 def subject_of(authority: Path, office: str) -> str:
-    """The subject of the office's current certificate, in the NATS server's notation."""
-    return _format_subject(_read(_copy(authority, office))[0], office)
+    """Return the subject of the office's current certificate, in the NATS server's notation."""
+    return _format_subject(_read(_issued_path(authority, office))[0], office)
 
 
 def subject_in(folder: Path, office: str, *, broker: Path) -> str:
@@ -237,22 +246,22 @@ def _check_key(folder: Path, certificate: x509.Certificate) -> None:
     if not (folder / KEY).exists():
         return
     try:
-        public = serialization.load_pem_private_key(pem_in(folder / KEY), None).public_key()
+        public_key = serialization.load_pem_private_key(pem_in(folder / KEY), None).public_key()
     except (OSError, ValueError, TypeError, UnsupportedAlgorithm):
-        public = None
-    if public != certificate.public_key():
+        public_key = None
+    if public_key != certificate.public_key():
         raise BrokerProblem(
             f"the certificate for {folder} does not fit {KEY} there; restore the folder from a backup and renew again. "
             "An office gets a new key by 'ipchain network revoke'"
         )
 
 
-def _copy(authority: Path, office: str) -> Path:
+def _issued_path(authority: Path, office: str) -> Path:
     return authority / f"{office}.pem"
 
 
 def _read(path: Path) -> list[x509.Certificate]:
-    """The certificates in a file, newest first."""
+    """Read the certificates in a file, newest first."""
     try:
         return x509.load_pem_x509_certificates(pem_in(path))
     except (OSError, ValueError) as error:
@@ -261,12 +270,12 @@ def _read(path: Path) -> list[x509.Certificate]:
         ) from error
 
 
-def _pem(*certificates: x509.Certificate) -> bytes:
+def _encode_certificates(*certificates: x509.Certificate) -> bytes:
     return b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in certificates)
 
 
 def _certificate(
-    subject: x509.Name, issuer: x509.Name, key: CertificatePublicKeyTypes, began: datetime, ends: datetime
+    subject: x509.Name, issuer: x509.Name, key: CertificatePublicKeyTypes, valid_from: datetime, valid_until: datetime
 ) -> x509.CertificateBuilder:
     return (
         x509.CertificateBuilder()
@@ -274,13 +283,13 @@ def _certificate(
         .issuer_name(issuer)
         .public_key(key)
         .serial_number(x509.random_serial_number())
-        .not_valid_before(began - _CLOCKS_DIFFER)
-        .not_valid_after(ends)
+        .not_valid_before(valid_from - _CLOCKS_DIFFER)
+        .not_valid_after(valid_until)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)
     )
 
 
-def _list(
+def _build_revocation_list(
     authority: x509.Certificate, key: ec.EllipticCurvePrivateKey, revoked: Sequence[x509.RevokedCertificate]
 ) -> x509.CertificateRevocationList:
     # A broker with an expired list refuses every client, so the list lasts as long as the authority.
@@ -296,14 +305,14 @@ def _list(
     return builder.sign(key, hashes.SHA256())
 
 
-def _general_name(address: str) -> x509.GeneralName:
+def _parse_general_name(address: str) -> x509.GeneralName:
     try:
         return x509.IPAddress(ip_address(address))
     except ValueError:
         return x509.DNSName(address)
 
 
-def _private(key: ec.EllipticCurvePrivateKey) -> bytes:
+def _encode_private_key(key: ec.EllipticCurvePrivateKey) -> bytes:
     return key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )

@@ -23,7 +23,7 @@ class BrokerRefused(BrokerProblem):
 
 
 class PortTaken(BrokerRefused):
-    """Another program listens where the broker should."""
+    """Another program is listening on the broker's port."""
 
     def __init__(self, address: str, port: int) -> None:
         super().__init__(
@@ -42,4 +42,4 @@ class ConnectFailed(BrokerProblem):
 
 
 class BrokerUnreachable(ConnectFailed):
-    """The cause may pass without a change at this office, so an office waits for it."""
+    """A failure that may clear without a change at this office, so the office waits."""

@@ -24,17 +24,17 @@ class Expiry:
 
     @classmethod
     def at_second(cls, seconds: float) -> "Expiry":
-        """From seconds since 1970."""
+        """Create an expiry from a Unix timestamp."""
         return cls(datetime.fromtimestamp(seconds, UTC))
 
     @property
     def has_passed(self) -> bool:
-        """By this computer's clock."""
+        """True if it has expired, by this computer's clock."""
         return self.at <= datetime.now(UTC)
 
     @property
     def is_near(self) -> bool:
-        """Within the warning period, or past."""
+        """True if the expiry is within the warning period, or past."""
         return self.at - datetime.now(UTC) <= WARNING_PERIOD
 
     def __str__(self) -> str:
@@ -42,17 +42,17 @@ class Expiry:
 
 
 def expiry_of(folder: Path) -> Expiry:
-    """The earlier expiry of the certificate and the authority in a folder of credentials. Raises BrokerProblem."""
+    """Read the earlier expiry of the certificate and the authority in a credentials folder. Raises BrokerProblem."""
     from cryptography import x509  # noqa: PLC0415 - slow, and not needed without TLS
 
     try:
-        found = [x509.load_pem_x509_certificate(pem_in(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
+        certificates = [x509.load_pem_x509_certificate(pem_in(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
     except (OSError, ValueError) as error:
         raise BrokerProblem(f"cannot read {CERTIFICATE} and {AUTHORITY} in {folder}; copy them again") from error
-    return Expiry(min(certificate.not_valid_after_utc for certificate in found))
+    return Expiry(min(certificate.not_valid_after_utc for certificate in certificates))
 
 
 def expiry_of_peer(connection: ssl.SSLSocket) -> Expiry:
-    """The expiry of the verified certificate that the other side presented."""
+    """Return the expiry of the verified certificate that the peer presented."""
     certificate = connection.getpeercert() or {}
     return Expiry.at_second(ssl.cert_time_to_seconds(str(certificate["notAfter"])))

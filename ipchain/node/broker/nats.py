@@ -18,37 +18,37 @@ from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
 
 READY: Final = "Server is ready"
-"""Logged when it listens."""
+"""What the server logs once it is listening."""
 
 _CONFIGURATION: Final = "nats.conf"
 _ACCESS_SECTION: Final = "# ---- access control ----"
 
 
 def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[str | Path, ...]:
-    """Write its file into the folder and return the command that starts it."""
+    """Write the server's configuration into the folder, and return the command that starts it."""
     if plan.neighbours:
         raise UsageError("only Mosquitto fetches from other brokers; install it, or let all offices share one broker")
     template = (shipped("nodes") / "broker" / _CONFIGURATION).read_text(encoding="utf-8")
     if not plan.secured:
         template = template.partition(_ACCESS_SECTION)[0]
-    filled = Template(template).substitute(
+    configuration = Template(template).substitute(
         store=json.dumps(in_one_line(folder / "store")),
         listen=json.dumps(f"[{plan.address}]:{port}" if ":" in plan.address else f"{plan.address}:{port}"),
-        tls=_certificates(folder) if plan.secured else "",
-        users="\n".join(_users(plan, folder)) if plan.secured else "",
+        tls=_format_tls_block(folder) if plan.secured else "",
+        users="\n".join(_format_users(plan, folder)) if plan.secured else "",
     )
-    write_private(folder / _CONFIGURATION, filled.encode())
+    write_private(folder / _CONFIGURATION, configuration.encode())
     return program.path, "-c", folder / _CONFIGURATION
 
 
-def _certificates(folder: Path) -> str:
-    place = in_one_line(folder)
+def _format_tls_block(folder: Path) -> str:
+    folder_path = in_one_line(folder)
     files = {"cert_file": CERTIFICATE, "key_file": KEY, "ca_file": AUTHORITY}
-    named = ", ".join(f"{option}: {json.dumps(f'{place}/{name}')}" for option, name in files.items())
-    return f"tls {{ {named}, verify_and_map: true }}"
+    options = ", ".join(f"{option}: {json.dumps(f'{folder_path}/{name}')}" for option, name in files.items())
+    return f"tls {{ {options}, verify_and_map: true }}"
 
 
-def _users(plan: Plan, folder: Path) -> Iterator[str]:
+def _format_users(plan: Plan, folder: Path) -> Iterator[str]:
     from ipchain.node.broker.certificates import subject_in, subject_of  # noqa: PLC0415 - slow; only for TLS
 
     authority = folder.parent / "authority"
@@ -57,12 +57,12 @@ def _users(plan: Plan, folder: Path) -> Iterator[str]:
             subject = subject_of(authority, office)
         else:  # It is stored offline.
             subject = subject_in(credentials_of(folder.parent, office).folder, office, broker=folder)
-        yield _user(plan.network, office, subject)
+        yield _format_user(plan.network, office, subject)
 
 
-def _user(network: str, office: OfficeId, name: str) -> str:
+def _format_user(network: str, office: OfficeId, subject: str) -> str:
     # `to/EM/#` also means the topic `to/EM` itself, which is a subject of its own here.
     writes = [f"{network}.from.{office}.>", f"{network}.to.*.{office}"]
     reads = [f"{network}.from.*.all", f"{network}.to.{office}", f"{network}.to.{office}.>"]
     permissions = f"publish: {{ allow: {json.dumps(writes)} }}, subscribe: {{ allow: {json.dumps(reads)} }}"
-    return f"    {{ user: {json.dumps(name)}, permissions: {{ {permissions} }} }}"
+    return f"    {{ user: {json.dumps(subject)}, permissions: {{ {permissions} }} }}"

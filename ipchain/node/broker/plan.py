@@ -31,7 +31,7 @@ class Neighbour:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """`network` is the prefix of every topic; the broker listens on `address`.
+    """The settings of a broker. `network` is the prefix of every topic; the broker listens on `address`.
 
     `secured` requires certificates and binds topics to them. Without it every local user may read and write all topics,
     which suits quick runs and is allowed on loopback only. Raises UsageError.
@@ -60,7 +60,7 @@ class Plan:
 
     @property
     def reached_here(self) -> str:
-        """The address under which this computer reaches it."""
+        """The address under which this computer reaches the broker."""
         return LOOPBACK if self.address in EVERYWHERE else self.address
 
     @property
@@ -70,7 +70,7 @@ class Plan:
 
 
 def in_one_line(path: Path) -> str:
-    """A path as a configuration file can hold it. Raises UsageError for one with a line break in it."""
+    """Format a path for a configuration file. Raises UsageError if it has a quote or an unprintable character."""
     text = str(path.absolute())
     if not text.isprintable() or '"' in text:
         raise UsageError(f"the folder {text!r} has characters in its name that no broker's configuration can hold")
@@ -78,5 +78,5 @@ def in_one_line(path: Path) -> str:
 
 
 def credentials_of(folder: Path, office: OfficeId) -> Credentials:
-    """An office's credentials in a network's folder."""
+    """Locate an office's credentials in a network's folder."""
     return Credentials(folder / OPERATOR if office == OPERATOR else folder / "offices" / office / "credentials")

@@ -24,7 +24,7 @@ from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
 from ipchain.node.broker.expiry import RENEW, Expiry, expiry_of, expiry_of_peer
 
 TIMEOUT_S: Final = 20
-"""For every reply, unless `set_timeout` changes it."""
+"""The timeout for every reply, unless `set_timeout` changes it."""
 
 _CONNECT_TIMEOUT_S: Final = 4
 """Short, because a starting office waits for it, and a computer that is off does not answer."""
@@ -61,11 +61,13 @@ class ProbeConnection:
         """Connect and send CONNECT. Without a client id the broker assigns one (3.1.3.1)."""
         self.was_retained = False
         """Whether the broker had stored the last message received (3.3.1.3)."""
-        self._socket = _connection(host, port, credentials)
+        self._socket = _open_socket(host, port, credentials)
         try:
-            name = _text(client_id)
-            self._send(_CONNECT, _text("MQTT") + bytes((4, _CLEAN_SESSION)) + _KEEP_ALIVE_S.to_bytes(2) + name)
-            _check(self._receive(_CONNACK)[1])
+            encoded_id = _encode_string(client_id)
+            self._send(
+                _CONNECT, _encode_string("MQTT") + bytes((4, _CLEAN_SESSION)) + _KEEP_ALIVE_S.to_bytes(2) + encoded_id
+            )
+            _check_return_code(self._receive(_CONNACK)[1])
         except BaseException:
             self._socket.close()
             raise
@@ -81,7 +83,7 @@ class ProbeConnection:
         self._socket.settimeout(timeout_s)
 
     def broker_expiry(self) -> Expiry | None:
-        """When the broker's certificate expires; None without TLS."""
+        """Return when the broker's certificate expires; None without TLS."""
         return expiry_of_peer(self._socket) if isinstance(self._socket, ssl.SSLSocket) else None
 
     def acknowledge_late(self) -> None:
@@ -94,15 +96,15 @@ class ProbeConnection:
 
     def subscribe(self, topics: str) -> bool:
         """Subscribe, and return whether the broker accepts. It may accept and still deliver nothing."""
-        self._send(_SUBSCRIBE, (1).to_bytes(2) + _text(topics) + b"\x00")
+        self._send(_SUBSCRIBE, (1).to_bytes(2) + _encode_string(topics) + b"\x00")
         return self._receive(_SUBACK)[2] != _REFUSED
 
     def publish(self, topic: str, *payloads: bytes) -> None:
         """Publish messages in one write, without acknowledgement."""
-        self._write(b"".join(_packet(_PUBLISH, _text(topic) + payload) for payload in payloads))
+        self._write(b"".join(_encode_packet(_PUBLISH, _encode_string(topic) + payload) for payload in payloads))
 
     def receive(self) -> tuple[str, bytes]:
-        """The next message: its topic and payload. Raises TimeoutError when there is none for a while."""
+        """Receive the next message's topic and payload. Raises TimeoutError if none arrives in time."""
         body = self._receive(_PUBLISH)
         end = 2 + int.from_bytes(body[:2])
         return body[2:end].decode(), body[end:]
@@ -117,7 +119,7 @@ class ProbeConnection:
             self._socket.close()
 
     def _send(self, kind: int, body: bytes) -> None:
-        self._write(_packet(kind, body))
+        self._write(_encode_packet(kind, body))
 
     def _write(self, packets: bytes) -> None:
         try:
@@ -126,22 +128,22 @@ class ProbeConnection:
             raise HungUp("the broker ended the connection") from error
 
     def _receive(self, kind: int) -> bytes:
-        """The body of the next packet of this kind; others are passed over."""
+        """Receive the body of the next packet of this kind, skipping others."""
         while True:
-            first = self._exactly(1)[0]
+            header = self._read_exactly(1)[0]
             length = shift = 0
             while True:
-                (digit,) = self._exactly(1)
+                (digit,) = self._read_exactly(1)
                 length |= (digit & 0x7F) << shift
                 shift += 7
                 if digit < _REFUSED:
                     break
-            body = self._exactly(length)
-            if first & 0xF0 == kind & 0xF0:
-                self.was_retained = bool(first & 1)
+            body = self._read_exactly(length)
+            if header & 0xF0 == kind & 0xF0:
+                self.was_retained = bool(header & 1)
                 return body
 
-    def _exactly(self, count: int) -> bytes:
+    def _read_exactly(self, count: int) -> bytes:
         received = bytearray()
         while len(received) < count:
             part = self._socket.recv(count - len(received))
@@ -151,7 +153,7 @@ class ProbeConnection:
         return bytes(received)
 
 
-def _connection(host: str, port: int, credentials: Credentials | None) -> socket.socket:
+def _open_socket(host: str, port: int, credentials: Credentials | None) -> socket.socket:
     context = credentials.context() if credentials else None
     connection = socket.create_connection((host, port), _CONNECT_TIMEOUT_S)
     connection.settimeout(TIMEOUT_S)
@@ -168,23 +170,23 @@ def _connection(host: str, port: int, credentials: Credentials | None) -> socket
         raise
 
 
-def _check(code: int) -> None:
+def _check_return_code(code: int) -> None:
     if code:
         raise NotAccepted(code)
 
 
-def _packet(kind: int, body: bytes) -> bytes:
-    return bytes((kind,)) + _length(len(body)) + body
+def _encode_packet(kind: int, body: bytes) -> bytes:
+    return bytes((kind,)) + _encode_length(len(body)) + body
 
 
-def _text(text: str) -> bytes:
-    """1.5.3: two bytes of length, then UTF-8."""
+def _encode_string(text: str) -> bytes:
+    """Encode a string (1.5.3): two bytes of length, then UTF-8."""
     content = text.encode()
     return len(content).to_bytes(2) + content
 
 
-def _length(count: int) -> bytes:
-    """2.2.3: seven bits to a byte, the lowest first, the eighth saying that more follows."""
+def _encode_length(count: int) -> bytes:
+    """Encode a length (2.2.3): seven bits per byte, the lowest first; the eighth says that more follow."""
     invariant(0 <= count < 1 << 28, "broker.packet-has-a-length", count=count)
     digits = bytearray()
     while count > 0x7F:
@@ -194,7 +196,7 @@ def _length(count: int) -> bytes:
 
 
 SLOW_US: Final = 20_000
-"""A round above this is worth a warning: no broker on a local network needs it."""
+"""A round trip above this deserves a warning: no broker on a local network takes so long."""
 
 NOT_LISTENING: Final = "nothing listens there; start the broker, or correct the port"
 
@@ -209,7 +211,7 @@ _ALERTS: Final = {
     "CERTIFICATE_REVOKED": "this certificate was revoked; ask the network's operator for a new one",
     "UNSUPPORTED_CERTIFICATE": "this certificate is not an office's; take the one in the office's own folder",
 }
-"""What OpenSSL calls a broker's refusal, and what it means for an office."""
+"""By OpenSSL's name for the broker's TLS alert, what it means for an office."""
 
 
 _NOT_YET_VALID, _EXPIRED = 9, 10
@@ -225,7 +227,7 @@ def probe(
     credentials: Credentials | None,
     timeout_s: float = _ECHO_TIMEOUT_S,
 ) -> int:
-    """Connect, and return the round-trip time of two messages in microseconds. Raises NoEntry with a remedy.
+    """Connect, and return the round-trip time of two messages in microseconds. Raises ConnectFailed with a remedy.
 
     `timeout_s` limits the wait for these messages.
     """
@@ -234,28 +236,30 @@ def probe(
         with ProbeConnection(host, port, credentials, client_id=office) as connection:
             is_accepted = True
             connection.set_timeout(timeout_s)
-            return _round_us(connection, f"{network}/to/{office}/{office}")
+            return _measure_round_trip_us(connection, f"{network}/to/{office}/{office}")
     except OSError as error:
         if not is_accepted:
-            kind, reason = _diagnose(error, credentials)
+            error_type, reason = _diagnose(error, credentials)
         elif isinstance(error, TimeoutError):
-            kind = ConnectFailed
+            error_type = ConnectFailed
             reason = f"it forwards nothing for {office} in {network}; check the network's name and its members"
         else:
-            kind, reason = BrokerUnreachable, "it closed the connection"
-    raise kind(host, port, office, reason)
+            error_type, reason = BrokerUnreachable, "it closed the connection"
+    raise error_type(host, port, office, reason)
 
 
 def _diagnose(error: OSError, credentials: Credentials | None) -> tuple[type[ConnectFailed], str]:
-    """The cause of a failed connection. Only an explicit refusal is final; every other cause may pass."""
+    """Find the cause of a failed connection. Only an explicit refusal is permanent; any other may be transient."""
     match error:
         case ssl.SSLCertVerificationError() if credentials is not None:
             return _diagnose_certificate(error, credentials)
         case ssl.SSLError() if (error.reason or "").endswith("BAD_CERTIFICATE"):
             # Also the answer of a broker whose clock was reset by a power cut.
             return BrokerUnreachable, "this certificate is not an office's, or the broker's clock is behind"
-        case ssl.SSLError() if known := [text for alert, text in _ALERTS.items() if alert in (error.reason or "")]:
-            return ConnectFailed, known[0]
+        case ssl.SSLError() if explanations := [
+            text for alert, text in _ALERTS.items() if alert in (error.reason or "")
+        ]:
+            return ConnectFailed, explanations[0]
         case NotAccepted() if error.code != _SERVER_UNAVAILABLE:
             return ConnectFailed, f"it does not know this office ({error}); is the office a member of the network?"
         case socket.gaierror():
@@ -279,24 +283,24 @@ def _diagnose_certificate(
     if error.verify_code == _NOT_YET_VALID:
         return BrokerUnreachable, f"its certificate is not valid yet, because {clock}; set the clock"
     if error.verify_code == _EXPIRED:
-        if (own := expiry_of(credentials.folder)).has_passed:
-            return BrokerUnreachable, f"the certificates {own} ({clock}); {RENEW}, and copy the new ones here"
+        if (local_expiry := expiry_of(credentials.folder)).has_passed:
+            return BrokerUnreachable, f"the certificates {local_expiry} ({clock}); {RENEW}, and copy the new ones here"
         return BrokerUnreachable, f"the broker's certificate has expired ({clock}); {RENEW}"
     if error.verify_code in _WRONG_NAME:
         return ConnectFailed, "its certificate is for another name; use the --address given to 'ipchain network up'"
     return ConnectFailed, f"it is another network's broker ({error.verify_message})"
 
 
-def _round_us(connection: ProbeConnection, topic: str) -> int:
+def _measure_round_trip_us(connection: ProbeConnection, topic: str) -> int:
     if not connection.subscribe(topic):
         raise TimeoutError("the broker said no, and will deliver nothing")
-    took = []
+    round_trips_us = []
     for _ in range(_ROUNDS):
         connection.acknowledge_late()
-        began = time.monotonic_ns()
+        started_ns = time.monotonic_ns()
         # In one piece: sent apart, the second could carry the acknowledgement that a slow broker waits for.
         connection.publish(topic, b"", b"")
         connection.receive()
         connection.receive()
-        took.append((time.monotonic_ns() - began) // 1000)
-    return median_low(took)
+        round_trips_us.append((time.monotonic_ns() - started_ns) // 1000)
+    return median_low(round_trips_us)

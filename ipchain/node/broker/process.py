@@ -37,25 +37,25 @@ def start(arguments: Sequence[str | Path], log: Path) -> Process:
         )
     # `is_running` reaps the child. Without a return code, Popen would warn that it still runs, and reap it too.
     child.returncode = 0
-    return Process(child.pid, _state_and_start(child.pid)[1])
+    return Process(child.pid, _read_state_and_start(child.pid)[1])
 
 
 def started_for(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
-    """The session leaders with a path in this folder among their arguments, and these arguments.
+    """Find the session leaders that have a path in this folder among their arguments, with these arguments.
 
     Finds processes of `start`, but none started from a terminal. Empty on a system without /proc.
     """
-    inside = f"{folder.absolute()}/"
-    found = []
-    for place in _PROC.glob("[0-9]*"):
+    prefix = f"{folder.absolute()}/"
+    processes = []
+    for proc_entry in _PROC.glob("[0-9]*"):
         try:
-            arguments = tuple((place / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
-            leads = os.getsid(int(place.name)) == int(place.name)
+            arguments = tuple((proc_entry / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0"))
+            is_session_leader = os.getsid(int(proc_entry.name)) == int(proc_entry.name)
         except OSError:
             continue  # It has exited, or belongs to another user.
-        if leads and any(argument.startswith(inside) for argument in arguments):
-            found.append((Process(int(place.name), _state_and_start(int(place.name))[1]), arguments))
-    return tuple(found)
+        if is_session_leader and any(argument.startswith(prefix) for argument in arguments):
+            processes.append((Process(int(proc_entry.name), _read_state_and_start(int(proc_entry.name))[1]), arguments))
+    return tuple(processes)
 
 
 def is_running(process: Process) -> bool:
@@ -64,7 +64,7 @@ def is_running(process: Process) -> bool:
     with contextlib.suppress(ChildProcessError):
         if os.waitpid(process.pid, os.WNOHANG)[0]:
             return False
-    state, born = _state_and_start(process.pid)
+    state, born = _read_state_and_start(process.pid)
     return born == process.born and not state.startswith("Z")
 
 
@@ -91,7 +91,7 @@ def reload(process: Process) -> bool:
 
 
 def wait(process: Process, timeout_s: float) -> bool:
-    """Whether it has ended within that time."""
+    """Wait for the process to exit. Return False on timeout."""
     deadline = time.monotonic() + timeout_s
     while is_running(process):
         if time.monotonic() > deadline:
@@ -106,8 +106,8 @@ def _signal(process: Process, number: signal.Signals) -> None:
             os.kill(process.pid, number)
 
 
-def _state_and_start(pid: int) -> tuple[str, str]:
-    """Both empty when there is no such process."""
+def _read_state_and_start(pid: int) -> tuple[str, str]:
+    """Read a process's state and start time. Both are empty if there is no such process."""
     if (_PROC / "self" / "stat").exists():
         try:
             stat = (_PROC / str(pid) / "stat").read_text(encoding="utf-8", errors="replace")

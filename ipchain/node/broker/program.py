@@ -48,18 +48,18 @@ def find_program(wanted: Make | None = None) -> Program:
     """
     wanted = wanted or _read_preference()
     candidates = (wanted,) if wanted else tuple(Make)
-    for make in candidates:
-        path = shutil.which(make) or shutil.which(make, path=f"{sysconfig.get_path('scripts')}:{_SBIN}")
+    for kind in candidates:
+        path = shutil.which(kind) or shutil.which(kind, path=f"{sysconfig.get_path('scripts')}:{_SBIN}")
         if path:
-            return Program(make, Path(path))
-    raise BrokerMissing(wanted or "broker", "install " + ", or ".join(_INSTALL[make] for make in candidates))
+            return Program(kind, Path(path))
+    raise BrokerMissing(wanted or "broker", "install " + ", or ".join(_INSTALL[kind] for kind in candidates))
 
 
 def _read_preference() -> Make | None:
     name = os.environ.get(PREFERENCE, "")
     if not name:
         return None
-    for make in Make:
-        if name.lower() in {make.name.lower(), make.value}:
-            return make
+    for kind in Make:
+        if name.lower() in {kind.name.lower(), kind.value}:
+            return kind
     raise UsageError(f'{PREFERENCE} is "{name}"; set it to mosquitto or nats')

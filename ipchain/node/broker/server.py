@@ -70,20 +70,22 @@ def issue_credentials(
     clients = {credentials_of(folder, office).folder: office for office in plan.clients}
     if plan.neighbours:
         clients[folder / home / "neighbour"] = OfficeId(home)
-    wanted = {place: name for place, name in clients.items() if not (place / CERTIFICATE).exists()}
+    missing_clients = {
+        client_folder: name for client_folder, name in clients.items() if not (client_folder / CERTIFICATE).exists()
+    }
     is_new = not (folder / home / CERTIFICATE).exists()
-    if not (wanted or is_new or renew_broker):
+    if not (missing_clients or is_new or renew_broker):
         return  # The authority may be stored offline.
     # Costs a quarter of a second, which brokers without certificates do not need.
     from ipchain.node.broker.certificates import Authority  # noqa: PLC0415
 
-    issuer = folder / "authority"
-    is_first = not issuer.exists() and not (folder / "broker" / CERTIFICATE).exists()
-    authority = Authority.make(issuer, plan.network) if is_first else Authority(issuer)
+    authority_folder = folder / "authority"
+    is_first = not authority_folder.exists() and not (folder / "broker" / CERTIFICATE).exists()
+    authority = Authority.make(authority_folder, plan.network) if is_first else Authority(authority_folder)
     if is_new or renew_broker:
         authority.for_broker(folder / home, (known_as or plan.reached_here, plan.reached_here, LOOPBACK, "localhost"))
-    for place, name in wanted.items():
-        authority.for_office(place, name)
+    for client_folder, name in missing_clients.items():
+        authority.for_office(client_folder, name)
 
 
 class RunningBroker:
@@ -122,7 +124,7 @@ class RunningBroker:
         return False
 
     def start(self) -> None:
-        """Start it, also again after `kill` or `stop`, on the same port. Returns when it answers."""
+        """Start the broker, or restart it on the same port after `kill` or `stop`. Return once it is listening."""
         self._process = start_broker(self.program, self._plan, self.log.parent, self.port, self.log)
         self._guard = _Guard(self._process)
 
@@ -154,20 +156,20 @@ def start_broker(program: Program, plan: Plan, folder: Path, port: int, log: Pat
     """Configure the broker in this folder, start it and wait until it listens. Raises BrokerRefused, PortTaken."""
     arguments = configure_broker(program, plan, folder, port)
     log_offset = log.stat().st_size if log.exists() else 0
-    started = process.start(arguments, log)
+    broker = process.start(arguments, log)
     # The caller does not know the process yet, and could not stop it.
-    with guarded(started):
-        _wait_until_it_listens(program, plan, port, started, log, log_offset)
-    return started
+    with guarded(broker):
+        _wait_until_it_listens(program, plan, port, broker, log, log_offset)
+    return broker
 
 
 def _wait_until_it_listens(
-    program: Program, plan: Plan, port: int, started: Process, log: Path, log_offset: int
+    program: Program, plan: Plan, port: int, broker: Process, log: Path, log_offset: int
 ) -> None:
     deadline = time.monotonic() + _TIMEOUT_S
     while True:
         # Check before reading, so that the log of an exited broker is complete.
-        is_running = process.is_running(started)
+        is_running = process.is_running(broker)
         with log.open("rb") as file:
             file.seek(log_offset)
             output = file.read().decode("utf-8", "replace")
@@ -183,8 +185,8 @@ def _wait_until_it_listens(
 def _refusal(program: Program, plan: Plan, port: int, output: str, log: Path) -> BrokerRefused:
     if "address already in use" in output.lower():
         return PortTaken(plan.address, port)
-    last = " / ".join(line.strip() for line in output.splitlines()[-_QUOTED_LINES:]) or "it said nothing"
-    return BrokerRefused(f"{program.path} ended at once: {last}; its whole log is {log}")
+    log_tail = " / ".join(line.strip() for line in output.splitlines()[-_QUOTED_LINES:]) or "it said nothing"
+    return BrokerRefused(f"{program.path} ended at once: {log_tail}; its whole log is {log}")
 
 
 @contextmanager
@@ -203,9 +205,9 @@ def guarded(started: Process) -> Iterator[None]:
 class _Guard:
     """A shell that kills a process when our own process exits, for whatever reason."""
 
-    def __init__(self, guarded: Process) -> None:
+    def __init__(self, child: Process) -> None:
         self._shell = subprocess.Popen(  # noqa: S603 - the words are ours
-            ["/bin/sh", "-c", f"read _; kill -9 {guarded.pid}"],
+            ["/bin/sh", "-c", f"read _; kill -9 {child.pid}"],
             stdin=subprocess.PIPE,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,

@@ -41,7 +41,7 @@ __all__ = [
 
 
 def __getattr__(name: str) -> object:
-    """The secret keys are imported on first use: a verifier of certificates runs where their libraries do not."""
+    """Import the secret-key functions on first use: a certificate verifier must run without their libraries."""
     if name not in __all__:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return getattr(import_module(f"{__name__}.key_store"), name)

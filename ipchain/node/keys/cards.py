@@ -38,17 +38,17 @@ class Card:
     @property
     def fingerprint(self) -> str:
         """Sixteen digits, to be compared by telephone."""
-        return fingerprint(_statement(self))
+        return fingerprint(_encode_statement(self))
 
 
 def fingerprint(raw: bytes) -> str:
-    """`1f3a 90bc 77d2 04e8`: the first 64 bits of the digest."""
+    """Format the first 64 bits of the digest, such as `1f3a 90bc 77d2 04e8`."""
     digits = digest(raw).hex()
-    return " ".join(digits[at : at + 4] for at in range(0, 16, 4))
+    return " ".join(digits[start : start + 4] for start in range(0, 16, 4))
 
 
 def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
-    """The file, signed with every key."""
+    """Format the card's file, signed with every key."""
     lines = [
         f"# The public keys of {card.office} in the network '{card.network}'. Nothing here is secret.",
         "# Give this file to the network's administrator.",
@@ -59,44 +59,44 @@ def card_text(card: Card, seeds: dict[KeyRole, Secret]) -> str:
     ]
     for role, secret in seeds.items():
         signer = Ed25519Signer(card.office, card.network, secret.expose())
-        lines.append(f"  {role.value}: {signer.sign(PUBLIC_KEYS_PURPOSE, _statement(card)).hex()}")
+        lines.append(f"  {role.value}: {signer.sign(PUBLIC_KEYS_PURPOSE, _encode_statement(card)).hex()}")
     return "\n".join(lines) + "\n"
 
 
 def read_card(path: Path) -> Card:
-    """The card in a file. Raises ScenarioError with every problem and its place, ComputerError."""
+    """Read a card. Raises ScenarioError with every problem and its location, or ComputerError."""
     problems: list[Problem] = []
     file = form(tree_in(text_of(path), str(path)), "an office's card", (_FORMAT, "did", *ROLES, "signed"), problems)
-    card = _card(file) if file else None
+    card = _parse_card(file) if file else None
     if problems or card is None:
         raise ScenarioError(problems)
     return card
 
 
-def _card(file: Form) -> Card | None:
+def _parse_card(file: Form) -> Card | None:
     file.value(_FORMAT, format_one)
-    who = file.value("did", did)
+    identity = file.value("did", did)
     keys = public_keys(file, {})
-    signed = file.part("signed", ROLES)
-    if who is None or keys is None or signed is None:
+    signatures = file.part("signed", ROLES)
+    if identity is None or keys is None or signatures is None:
         return None
-    card = Card(*who, keys)
+    card = Card(*identity, keys)
     for role in KeyRole:
-        signed.value(role.value, partial(_signed, card, role))
+        signatures.value(role.value, partial(_verify_signature, card, role))
     return card
 
 
-def _signed(card: Card, role: KeyRole, text: str) -> bytes | InvalidValue:
+def _verify_signature(card: Card, role: KeyRole, text: str) -> bytes | InvalidValue:
     verifier = Ed25519Verifier(card.network, {card.office: card.keys.of(role)})
     try:
         signature = bytes.fromhex(text)
     except ValueError:
         signature = b""
-    if verifier.verify(card.office, PUBLIC_KEYS_PURPOSE, _statement(card), signature):
+    if verifier.verify(card.office, PUBLIC_KEYS_PURPOSE, _encode_statement(card), signature):
         return signature
-    said = f"the {role.value} key did not sign this card"
-    return InvalidValue("E206", said, "ask the office for its card again; this one was changed")
+    message = f"the {role.value} key did not sign this card"
+    return InvalidValue("E206", message, "ask the office for its card again; this one was changed")
 
 
-def _statement(card: Card) -> bytes:
+def _encode_statement(card: Card) -> bytes:
     return encode((did_of(card.network, card.office), *(card.keys.of(role) for role in KeyRole)))

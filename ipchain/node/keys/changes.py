@@ -32,16 +32,16 @@ from ipchain.scenario.yaml.values import parse_whole_number
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
 
 _FORMAT: Final = "ipchain-key-change"
-_OWN: Final = ("old", "new", "recovery")
+_OWN_SIGNERS: Final = ("old", "new", "recovery")
 _SIGNATURE: Final = re.compile(rf"[0-9a-f]{{{2 * SIGNATURE_BYTES}}}", re.ASCII)
 
 
 def change_text(network: str, signed: SignedChange) -> str:
-    """The file in which a change travels."""
+    """Format a key change as a file of its own."""
     change = signed.change
-    what = "replaces" if isinstance(change, RotateKey) else "revokes"
+    verb = "replaces" if isinstance(change, RotateKey) else "revokes"
     lines = [
-        f"# {change.office} {what} its {change.role.value} key in the network '{network}'. Nothing here is secret.",
+        f"# {change.office} {verb} its {change.role.value} key in the network '{network}'. Nothing here is secret.",
         "# Give this file to the network's administrator.",
         f"{_FORMAT}: 1",
         *change_lines(network, signed),
@@ -50,7 +50,7 @@ def change_text(network: str, signed: SignedChange) -> str:
 
 
 def change_lines(network: str, signed: SignedChange) -> Iterator[str]:
-    """The change itself."""
+    """Yield the YAML lines of a key change."""
     change = signed.change
     yield f"did: {did_of(network, change.office)}"
     yield f"change: {'rotate' if isinstance(change, RotateKey) else 'revoke'}"
@@ -60,51 +60,56 @@ def change_lines(network: str, signed: SignedChange) -> Iterator[str]:
         yield f"new: {change.new.hex()}"
     elif change.contested_after is not None:
         yield f"contested_after: {change.contested_after}"
-    own = zip(_OWN, (signed.by_old, signed.by_new, signed.by_recovery), strict=True)
-    signatures = [f"  {name}: {one.hex()}" for name, one in (*own, *sorted(signed.by_others.items())) if one]
+    own_signatures = zip(_OWN_SIGNERS, (signed.by_old, signed.by_new, signed.by_recovery), strict=True)
+    all_signatures = (*own_signatures, *sorted(signed.by_others.items()))
+    signatures = [f"  {name}: {signature.hex()}" for name, signature in all_signatures if signature]
     yield "signed:" if signatures else "signed: {}"
     yield from signatures
 
 
 def read_change(path: Path) -> tuple[str, SignedChange]:
-    """The network and the change in a file. Raises ScenarioError with every problem and its place, ComputerError."""
+    """Read the network and the key change from a file. Raises ScenarioError with every problem, or ComputerError."""
     problems: list[Problem] = []
     file = form(tree_in(text_of(path), str(path)), "a change of a key", (_FORMAT, *CHANGE_KEYS), problems)
     if file is not None:
         file.value(_FORMAT, format_one)
-    read = change_of(file) if file is not None else None
-    if problems or read is None:
+    parsed = change_of(file) if file is not None else None
+    if problems or parsed is None:
         raise ScenarioError(problems)
-    return read
+    return parsed
 
 
 def change_of(file: Form) -> tuple[str, SignedChange] | None:
-    """The network and the change in a mapping. Returns None after reporting a problem."""
-    who = file.value("did", did)
+    """Parse the network and the key change in a mapping. Return None after reporting a problem."""
+    identity = file.value("did", did)
     kind = file.value("change", make_choice_parser(("rotate", "revoke")))
     role = file.value("role", one_of(KeyRole))
     old = file.value("old", public_key)
     new = file.value("new", public_key, needed=kind == "rotate")
     contested_after = file.value("contested_after", parse_whole_number, needed=False)
-    signers = (*_OWN, *known_codes(), *listed_offices(), *ALL_INVENTED_CODES)
+    signers = (*_OWN_SIGNERS, *known_codes(), *listed_offices(), *ALL_INVENTED_CODES)
     signed = file.part("signed", signers)
-    if who is None or kind is None or role is None or old is None or signed is None:
+    if identity is None or kind is None or role is None or old is None or signed is None:
         return None
-    network, office = who
+    network, office = identity
     change: KeyChange = RevokeKey(office, role, old, contested_after)
     if kind == "rotate":
         if new is None:
             return None
         change = RotateKey(office, role, old, new)
-    return network, _signed(change, {name: signed.value(name, _signature, needed=False) or b"" for name in signers})
+    return network, _attach_signatures(
+        change, {name: signed.value(name, _parse_signature, needed=False) or b"" for name in signers}
+    )
 
 
-def _signed(change: KeyChange, signatures: Mapping[str, bytes]) -> SignedChange:
-    others = {OfficeId(name): one for name, one in signatures.items() if one and name not in _OWN}
+def _attach_signatures(change: KeyChange, signatures: Mapping[str, bytes]) -> SignedChange:
+    others = {
+        OfficeId(name): signature for name, signature in signatures.items() if signature and name not in _OWN_SIGNERS
+    }
     return SignedChange(change, signatures["old"], signatures["new"], signatures["recovery"], others)
 
 
-def _signature(text: str) -> bytes | InvalidValue:
+def _parse_signature(text: str) -> bytes | InvalidValue:
     if _SIGNATURE.fullmatch(text):
         return bytes.fromhex(text)
     return InvalidValue("E206", "this is not a signature", f"copy the {2 * SIGNATURE_BYTES} digits again")

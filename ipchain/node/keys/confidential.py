@@ -53,7 +53,7 @@ class SealingCipher:
     `readers` are the current public reading keys of all offices.
     """
 
-    __slots__ = ("_boxes", "_first", "_network", "_sealing", "office", "readers", "vault")
+    __slots__ = ("_boxes", "_initial_readers", "_network", "_reader_boxes", "office", "readers", "vault")
 
     def __init__(
         self, office: OfficeId, network: str, secrets: Sequence[Secret], readers: Mapping[OfficeId, bytes]
@@ -61,17 +61,19 @@ class SealingCipher:
         self.office = office
         self.vault: Vault = {}
         self._network = network
-        self._boxes = [SealedBox(SigningKey(one.expose()).to_curve25519_private_key()) for one in secrets]
-        self._first: Final = dict(readers)
+        self._boxes = [SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()) for secret in secrets]
+        self._initial_readers: Final = dict(readers)
         self._seal_for(readers)
 
     def _seal_for(self, readers: Mapping[OfficeId, bytes]) -> None:
-        self._sealing = {one: SealedBox(VerifyKey(key).to_curve25519_public_key()) for one, key in readers.items()}
+        self._reader_boxes = {
+            office: SealedBox(VerifyKey(key).to_curve25519_public_key()) for office, key in readers.items()
+        }
         self.readers = frozenset(readers)
 
     def use_registry(self, keys: KeyRegistry) -> None:
         """From now on, encrypt for the reading keys on this ledger."""
-        self._seal_for(keys.readers(self._first))
+        self._seal_for(keys.readers(self._initial_readers))
 
     def add_key(self, secret: Secret) -> None:
         """Add a secret reading key."""
@@ -91,7 +93,7 @@ class SealingCipher:
         ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
             padded(opening), self._associated(about, commitment), nonce, key
         )
-        keys = tuple((one, self._sealing[one].encrypt(key)) for one in sorted(set(readers)))
+        keys = tuple((reader, self._reader_boxes[reader].encrypt(key)) for reader in sorted(set(readers)))
         return Contents(commitment, keys, nonce + ciphertext)
 
     def open(self, about: bytes, contents: Contents) -> Opening | Unread:
@@ -99,7 +101,7 @@ class SealingCipher:
         sealed = dict(contents.keys).get(self.office)
         if sealed is None:
             return "not-named"
-        key = self._unsealed(sealed)
+        key = self._unseal_key(sealed)
         if key is None:
             return "unreadable"
         nonce, ciphertext = contents.ciphertext[:_NONCE_BYTES], contents.ciphertext[_NONCE_BYTES:]
@@ -126,7 +128,7 @@ class SealingCipher:
         """True when the entry was committed to exactly this text."""
         return self.commit(about, opening) == contents.commitment
 
-    def _unsealed(self, sealed: bytes) -> bytes | None:
+    def _unseal_key(self, sealed: bytes) -> bytes | None:
         for box in self._boxes:
             try:
                 key = box.decrypt(sealed)
@@ -146,7 +148,7 @@ class SealingCipher:
 
 
 def ciphers_of_a_run(network: str, offices: Sequence[OfficeId]) -> dict[OfficeId, TextCipher]:
-    """A cipher for each office of a live run, with random keys that are never stored.
+    """Create a cipher for each office of a live run, with random keys that are never stored.
 
     Unlike signing keys, they do not follow from the seed in the run's folder, so texts stay secret after the run.
     """

@@ -51,7 +51,7 @@ from ipchain.scenario.yaml.writing import quoted
 
 @dataclass(frozen=True, slots=True)
 class ConsortiumFile:
-    """What the file says. `members` has the offices of the scenario by code, with the keys they began with."""
+    """The parsed file. `members` has the scenario's offices by code, with their initial keys."""
 
     network: str
     members: Mapping[OfficeId, PublicKeys]
@@ -65,7 +65,7 @@ class ConsortiumFile:
 
     @property
     def epoch(self) -> int:
-        """The current one. The first is 1, and every block after which keys change begins another."""
+        """The current epoch. The first is 1, and every block after which keys change begins another."""
         return len(self.epochs)
 
     @property
@@ -83,7 +83,7 @@ class ConsortiumFile:
         return history
 
     def key_of(self, office: OfficeId, role: KeyRole) -> bytes | None:
-        """The public key an office has now; None when it was revoked."""
+        """Return the office's current public key; None if it was revoked."""
         return self.history.key_at(office, role, self.epochs[-1])
 
     def store_key(self, office: OfficeId) -> bytes:
@@ -98,36 +98,47 @@ class ConsortiumFile:
         return max(0, self._store_tenure(office).from_height - 1)
 
     def _store_tenure(self, office: OfficeId) -> Tenure:
-        return next(one for one in reversed(self.history.tenures[office, KeyRole.CONSENSUS]) if not one.succeeds)
+        return next(
+            tenure for tenure in reversed(self.history.tenures[office, KeyRole.CONSENSUS]) if not tenure.succeeds
+        )
 
     @property
     def fingerprint(self) -> str:
         """Sixteen digits that are the same at every office with the same consortium."""
-        keys = [(office, *(one.of(role) for role in KeyRole)) for office, one in self.members.items()]
-        changes = [(one.after, one.signed.change.purpose, one.signed.change.statement()) for one in self.changes]
-        marks = [place for place, one in enumerate(self.changes) if one.begins_epoch]
-        return fingerprint(encode((self.network, keys, changes, self.scenario.name, self.scenario.source, *marks)))
+        keys = [(office, *(member_keys.of(role) for role in KeyRole)) for office, member_keys in self.members.items()]
+        changes = [
+            (renewal.after, renewal.signed.change.purpose, renewal.signed.change.statement())
+            for renewal in self.changes
+        ]
+        epoch_starts = [index for index, renewal in enumerate(self.changes) if renewal.begins_epoch]
+        return fingerprint(
+            encode((self.network, keys, changes, self.scenario.name, self.scenario.source, *epoch_starts))
+        )
 
     def verifier(self) -> Verifier:
-        """Checks what the members sign now."""
+        """Return a verifier for the members' current keys."""
         return self.history.verifier_at(self.epochs[-1])
 
     def wire(self) -> Consortium:
-        """What the frames of this network are made and checked with, those of earlier epochs included."""
-        circles = {number: self._circle(first) for number, first in enumerate(self.epochs, 1)}
-        return Consortium(self.network, self.scenario.consensus.model, self.epoch, circles)
+        """Build the members and keys of every epoch, with which this network's frames are made and checked."""
+        members_by_epoch = {
+            number: self._build_epoch_members(first_height) for number, first_height in enumerate(self.epochs, 1)
+        }
+        return Consortium(self.network, self.scenario.consensus.model, self.epoch, members_by_epoch)
 
-    def _circle(self, height: Height) -> EpochMembers:
+    def _build_epoch_members(self, height: Height) -> EpochMembers:
         history = self.history
         keys = history.keys_at(KeyRole.CONSENSUS, height)
         # An office without a key stays a member, but none of its messages verifies.
         power_of = self.scenario.consensus.power_of
-        members = (Member(one.code, keys.get(one.code, b""), power_of(one)) for one in self.scenario.offices)
+        members = (
+            Member(office.code, keys.get(office.code, b""), power_of(office)) for office in self.scenario.offices
+        )
         return EpochMembers(Membership(tuple(members)), history.verifier_at(height))
 
 
 def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, PublicKeys]) -> ConsortiumFile:
-    """The consortium that plays this scenario. Raises UsageError when offices and keys do not match."""
+    """Build the consortium that runs this scenario. Raises UsageError if offices and keys do not match."""
     refuse_for_real_offices(scenario)
     if scenario.compare is not None:
         raise UsageError(f"'{scenario.name}' is a comparison; real offices play one scenario")
@@ -138,34 +149,38 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
     offices = sorted(office.code for office in scenario.offices)
     if missing := [office for office in offices if office not in members]:
         raise UsageError(f"'{scenario.name}' has the office {missing[0]}, whose public keys are missing")
-    if strangers := sorted(set(members) - set(offices)):
-        raise UsageError(f"{strangers[0]} is not a member of '{scenario.name}', which has {', '.join(offices)}")
-    whole_text = ScenarioText(scenario.name, scenario.name, self_contained(scenario).encode(), allow_large=True)
-    return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(whole_text))
+    if non_members := sorted(set(members) - set(offices)):
+        raise UsageError(f"{non_members[0]} is not a member of '{scenario.name}', which has {', '.join(offices)}")
+    full_text = ScenarioText(scenario.name, scenario.name, self_contained(scenario).encode(), allow_large=True)
+    return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(full_text))
 
 
 def renewed(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: Height) -> ConsortiumFile:
-    """The consortium with other keys from the block after this one on. Raises UsageError for what is not allowed.
+    """Return the consortium with these key changes in force after this block. Raises UsageError if not allowed.
 
     Without changes, the last renewal moves to this block.
     """
-    last = [one.signed for one in consortium.changes if one.after == consortium.changes[-1].after]
-    if not (signed or last):
+    last_changes = [renewal.signed for renewal in consortium.changes if renewal.after == consortium.changes[-1].after]
+    if not (signed or last_changes):
         raise UsageError("name the files that 'ipchain node rotate' or 'revoke' wrote; this file has no change to move")
     if not signed:
-        consortium, signed = replace(consortium, changes=consortium.changes[: -len(last)]), last
+        consortium, signed = replace(consortium, changes=consortium.changes[: -len(last_changes)]), last_changes
     if consortium.changes and after <= consortium.changes[-1].after:
         raise UsageError(
             f"keys changed after block {consortium.changes[-1].after}; name a later one than {after}. If a change was "
             "forgotten, take the file from before it, and enter all changes in their order"
         )
     history = consortium.history
-    for one in signed:
-        history, reason = changed(history, one, after, after + 1)
+    for signed_change in signed:
+        history, reason = changed(history, signed_change, after, after + 1)
         if reason:
-            raise UsageError(f"{one.change.office} cannot change its {one.change.role.value} key: {REASONS[reason]}")
+            change = signed_change.change
+            raise UsageError(f"{change.office} cannot change its {change.role.value} key: {REASONS[reason]}")
     begins_epoch = MODELS[consortium.scenario.consensus.model].renewal_begins_epoch
-    added = (Renewal(after, one, begins_epoch and one.change.role is KeyRole.CONSENSUS) for one in signed)
+    added = (
+        Renewal(after, signed_change, begins_epoch and signed_change.change.role is KeyRole.CONSENSUS)
+        for signed_change in signed
+    )
     return replace(consortium, changes=(*consortium.changes, *added))
 
 
@@ -176,36 +191,36 @@ _KEYS: Final = (_FORMAT, "network", "epoch", "members", "changes", "name", "scen
 
 
 def write_consortium(path: Path, consortium: ConsortiumFile) -> None:
-    """Make the file, or replace it whole. Raises UsageError for what would be too large to read, and OSError."""
+    """Create or replace the file atomically. Raises UsageError if it would be too large to read, and OSError."""
     from ipchain.node.storage.atomic_files import put_file  # noqa: PLC0415 - a verifier reads this file without SQLite
     from ipchain.node.storage.disk import FolderOnDisk  # noqa: PLC0415
 
     text = consortium_text(consortium).encode()
     if len(text) > MOST_BYTES:
-        said = f"the consortium file would have {len(text):,} bytes; {MOST_BYTES:,} are allowed"
-        raise UsageError(f"{said}. Take steps out of the scenario")
+        message = f"the consortium file would have {len(text):,} bytes; {MOST_BYTES:,} are allowed"
+        raise UsageError(f"{message}. Take steps out of the scenario")
     put_file(FolderOnDisk(path.parent), path.name, text)
     # The user who runs the office must be able to read it.
     path.chmod(0o644)
 
 
 def read_consortium(path: Path) -> ConsortiumFile:
-    """What the file says. Raises ScenarioError with every problem and its place, ComputerError."""
+    """Read a consortium file. Raises ScenarioError with every problem and its location, or ComputerError."""
     return consortium_in(text_of(path), str(path))
 
 
 def consortium_in(text: bytes, path: str) -> ConsortiumFile:
-    """What these bytes say; `path` only names them in messages. Raises ScenarioError."""
+    """Parse a consortium file; `path` only names it in messages. Raises ScenarioError."""
     problems: list[Problem] = []
     file = form(tree_in(text, path), "a consortium file", _KEYS, problems)
-    read = _read(file, path) if file else None
-    if problems or read is None:
+    consortium = _parse_file(file, path) if file else None
+    if problems or consortium is None:
         raise ScenarioError(problems)
-    return read
+    return consortium
 
 
 def consortium_text(consortium: ConsortiumFile) -> str:
-    """The file. The same consortium has the same text."""
+    """Format the file. The same consortium always gives the same text."""
     lines = [
         f"# The consortium '{consortium.network}': who takes part, with which public keys, and what is played.",
         "# Copy this file as it is to every office. Nothing here is secret; 'ipchain consortium show' compares it.",
@@ -227,9 +242,9 @@ def consortium_text(consortium: ConsortiumFile) -> str:
     return "\n".join(lines)
 
 
-def _read(file: Form, path: str) -> ConsortiumFile | None:
+def _parse_file(file: Form, path: str) -> ConsortiumFile | None:
     file.value(_FORMAT, format_one)
-    network = file.value("network", _network)
+    network = file.value("network", _parse_network_name)
     epoch = file.value("epoch", parse_whole_number)
     name = file.value("name", free_text)
     text = file.value("scenario", str)
@@ -242,52 +257,55 @@ def _read(file: Form, path: str) -> ConsortiumFile | None:
     if members is None:
         return None
     seen: dict[bytes, str] = {}
-    keys = {office: _member(members, network, office, seen) for office in offices}
-    known = {office: one for office, one in keys.items() if one is not None}
-    changes = tuple(_renewals(file, network, known)) if len(known) == len(offices) else ()
-    if epoch is None or len(known) < len(offices):
+    keys = {office: _parse_member(members, network, office, seen) for office in offices}
+    valid_keys = {office: member_keys for office, member_keys in keys.items() if member_keys is not None}
+    changes = tuple(_parse_renewals(file, network, valid_keys)) if len(valid_keys) == len(offices) else ()
+    if epoch is None or len(valid_keys) < len(offices):
         return None
-    read = ConsortiumFile(network, known, scenario, changes)
-    if not file.problems and epoch != read.epoch:
-        file.value("epoch", lambda _: InvalidValue("E302", f"this is epoch {read.epoch}", f"write '{read.epoch}'"))
-    return read
+    consortium = ConsortiumFile(network, valid_keys, scenario, changes)
+    if not file.problems and epoch != consortium.epoch:
+        file.value(
+            "epoch", lambda _: InvalidValue("E302", f"this is epoch {consortium.epoch}", f"write '{consortium.epoch}'")
+        )
+    return consortium
 
 
-def _renewals(file: Form, network: str, known: Mapping[OfficeId, PublicKeys]) -> Iterator[Renewal]:
-    """The changes, each judged by the keys before it."""
+def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, PublicKeys]) -> Iterator[Renewal]:
+    """Parse the key changes, and validate each against the keys before it."""
     node = file.node.get("changes")
     if node is None:
         return
     if not isinstance(node, ListNode):
         file.problems.append(Problem("E206", node.spot, "'changes' is a list", "write '- after: ...'"))
         return
-    history = first_keys(network, known)
-    last = -1
+    history = first_keys(network, initial_keys)
+    previous_height = -1
     for item in node.items:
-        one = form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
-        after = one.value("after", parse_whole_number) if one else None
-        read = change_of(one) if one else None
-        if one is None or after is None or read is None:
+        fields = form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
+        after = fields.value("after", parse_whole_number) if fields else None
+        parsed = change_of(fields) if fields else None
+        if fields is None or after is None or parsed is None:
             continue
-        history, reason = changed(history, read[1], after, after + 1)
-        if read[0] != network or reason or after < last:
-            said = REASONS[reason] if reason else "it is of another network, or out of order"
-            file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {said}"))
-        last = after
-        yield Renewal(after, read[1], bool(one.value(_NEW_TURNS, parse_bool, needed=False)))
+        change_network, signed_change = parsed
+        history, reason = changed(history, signed_change, after, after + 1)
+        if change_network != network or reason or after < previous_height:
+            explanation = REASONS[reason] if reason else "it is of another network, or out of order"
+            file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {explanation}"))
+        previous_height = after
+        yield Renewal(after, signed_change, bool(fields.value(_NEW_TURNS, parse_bool, needed=False)))
 
 
-def _member(members: Form, network: str, office: OfficeId, seen: dict[bytes, str]) -> PublicKeys | None:
+def _parse_member(members: Form, network: str, office: OfficeId, seen: dict[bytes, str]) -> PublicKeys | None:
     member = members.part(office, ("did", *ROLES))
     if member is None:
         return None
     did = did_of(network, office)
-    wrong = InvalidValue("E206", f"this is not the name of {office} in the network '{network}'", f"write '{did}'")
-    member.value("did", lambda text: did if text == did else wrong)
+    mismatch = InvalidValue("E206", f"this is not the name of {office} in the network '{network}'", f"write '{did}'")
+    member.value("did", lambda text: did if text == did else mismatch)
     return public_keys(member, seen)
 
 
-def _network(text: str) -> str | InvalidValue:
+def _parse_network_name(text: str) -> str | InvalidValue:
     if NETWORK_NAME.fullmatch(text):
         return text
     return InvalidValue(

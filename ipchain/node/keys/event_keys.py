@@ -60,26 +60,28 @@ class EventKeys:
     entered: bytes = b""
 
     def ring_of(self, role: KeyRole) -> KeyRing:
-        """The ring for one of the two."""
+        """Return the consensus ring for that role, otherwise the event ring."""
         return self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
 
 
 def packed(keys: EventKeys) -> bytes:
-    """The public part as bytes, for a replay without the consortium file."""
-    began = keys.began
-    members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in began.tenures.items())
-    acts = ((one, *encode_key_act(act_of_change(one.signed))) for one in keys.renewals)
-    changes = tuple((one.after, _BEGINS_EPOCH * one.begins_epoch + verb, said) for one, verb, said in acts)
-    return encode((began.network, members, changes))
+    """Encode the public keys and their changes, for a replay without the consortium file."""
+    initial_keys = keys.began
+    members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in initial_keys.tenures.items())
+    acts = ((renewal, *encode_key_act(act_of_change(renewal.signed))) for renewal in keys.renewals)
+    changes = tuple(
+        (renewal.after, _BEGINS_EPOCH * renewal.begins_epoch + verb, payload) for renewal, verb, payload in acts
+    )
+    return encode((initial_keys.network, members, changes))
 
 
 def unpacked(raw: bytes, ring: KeyRing) -> EventKeys:
-    """The keys again, with another ring for both kinds. Raises EncodingError for anything else."""
+    """Decode the keys, and use `ring` for both roles. Raises EncodingError for invalid bytes."""
     network, members, changes = decode(raw, _PACKED)
     tenures = {(office, KeyRole(role)): (Tenure(key, 0),) for office, role, key in members}
     renewals = (
-        Renewal(after, change_of_act(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), said)), _BEGINS_EPOCH in verb)
-        for after, verb, said in changes
+        Renewal(after, change_of_act(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), payload)), _BEGINS_EPOCH in verb)
+        for after, verb, payload in changes
     )
     return EventKeys(KeyHistory(network, tenures), tuple(renewals), ring, ring)
 
@@ -92,19 +94,19 @@ def new_event_key(
     cost: Cost = MODERATE,
     role: KeyRole = KeyRole.EVENT,
 ) -> Secret:
-    """Make a further event key, or another one that changes on the ledger, in a file that is named after it.
+    """Create another key for a role that changes on the ledger, in a file named after its public key.
 
-    Raises ComputerError where it cannot be written.
+    Raises ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
     label = Label(did_of(network, office), role)
-    here = FolderOnDisk(folder)
+    disk = FolderOnDisk(folder)
     try:
-        here.make()
-        private(here, folder, ())
-        written = unsealed(secret, label) if passphrase is None else sealed(secret, label, passphrase, cost)
-        here.create(f"{later(role)}{public_half(secret).hex()[:16]}.json", written)
-        here.sync()
+        disk.make()
+        private(disk, folder, ())
+        content = unsealed(secret, label) if passphrase is None else sealed(secret, label, passphrase, cost)
+        disk.create(f"{later(role)}{public_half(secret).hex()[:16]}.json", content)
+        disk.sync()
     except OSError as error:
         raise ComputerError(f"cannot make a key in {folder}: {error.strerror}") from error
     return secret
@@ -120,10 +122,10 @@ def open_event_key(
     test_keys: bool = False,
     role: KeyRole = KeyRole.EVENT,
 ) -> Secret:
-    """The secret half of this key, wherever in the folder it lies. Raises KeyRefused."""
-    here = FolderOnDisk(folder)
-    for name in (FILES[role], NEXT[role], *later_names(here, role)):
-        if name in here.names() and claims(here.read(name), key):
+    """Find and open the secret key for this public key, in any file of the folder. Raises KeyRefused."""
+    disk = FolderOnDisk(folder)
+    for name in (FILES[role], NEXT[role], *later_names(disk, role)):
+        if name in disk.names() and claims(disk.read(name), key):
             return open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
     remedy = "name the folder that has it, or let the recovery key agree with '--recovery'"
     raise KeyRefused("absent", folder, f"the {role.value} key that counts for {office} is not here", remedy)
@@ -138,14 +140,14 @@ def event_keys(
     *,
     test_keys: bool = False,
 ) -> EventKeys:
-    """What an office needs to follow its event keys through the ledger. Raises KeyRefused."""
-    network, here = consortium.network, FolderOnDisk(folder)
-    entered = here.read(_ENTERED) if _ENTERED in here.names() else b""
+    """Load what an office needs to follow its key changes through the ledger. Raises KeyRefused."""
+    network, disk = consortium.network, FolderOnDisk(folder)
+    entered = disk.read(_ENTERED) if _ENTERED in disk.names() else b""
     if any(entered == tenure.key for tenure in consortium.history.tenures[office, KeyRole.CONSENSUS]):
         entered = b""  # the consortium file has it, and may have a later one
     keys = EventKeys(consortium.began, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
     for role in ON_LEDGER:
-        for name in later_names(here, role):
+        for name in later_names(disk, role):
             secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
             put(keys.ring_of(role), network, office, secret)
     return keys
@@ -153,9 +155,9 @@ def event_keys(
 
 def note_entered(folder: Path, key: bytes) -> None:
     """Record that the recovery key set this consensus key on the ledger. Raises ComputerError."""
-    here = FolderOnDisk(folder)
+    disk = FolderOnDisk(folder)
     try:
-        put_file(here, _ENTERED, key)
+        put_file(disk, _ENTERED, key)
     except OSError as error:
         raise ComputerError(f"cannot write in {folder}: {error.strerror}") from error
 
@@ -166,7 +168,7 @@ def put(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
 
 
 def replay_changes(ring: KeyRing, network: str, office: OfficeId, changes: Iterable[bytes]) -> None:
-    """Play a scenario's changes on a ring: each is a new secret key, or `ALL_LOST`. A second replay changes nothing."""
+    """Apply a scenario's changes to a ring: each is a new secret key, or `ALL_LOST`. This is idempotent."""
     for change in changes:
         if change == ALL_LOST:
             ring.lose()

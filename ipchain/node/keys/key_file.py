@@ -45,7 +45,7 @@ _HEX: Final = re.compile(r"(?:[0-9a-f]{2})*", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """What one guess of the passphrase costs: passes over so many bytes of memory."""
+    """The Argon2id cost of one guess of the passphrase: `ops` passes over `memory_bytes` of memory."""
 
     ops: int
     memory_bytes: int
@@ -81,7 +81,7 @@ class Sealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     purpose: str
 
     def associated(self) -> bytes:
-        """All that is bound to the ciphertext, which is everything else."""
+        """Encode the associated data: every field but the ciphertext."""
         return encode(
             (
                 "ipchain-key-file", self.version, "argon2id13", self.ops, self.mem, self.salt,
@@ -102,9 +102,12 @@ class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 
 def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERATE) -> bytes:
-    """The file of a key that opens with this passphrase. A byte order mark makes it a text, which can also be typed."""
+    """Encrypt a key with the passphrase, and return its file.
+
+    A passphrase with a byte order mark is decoded as text, so that it can also be typed.
+    """
     if passphrase.expose().startswith(tuple(mark for mark, _ in BYTE_ORDER_MARKS)):
-        passphrase = Secret(_as_typed(passphrase.expose()))
+        passphrase = Secret(_normalise_passphrase(passphrase.expose()))
         if not passphrase.expose():
             raise UsageError("the passphrase is empty; it needs at least one character")
     header = Sealed(
@@ -120,18 +123,18 @@ def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERA
         purpose=label.role.value,
     )
     ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
-        secret.expose(), header.associated(), bytes.fromhex(header.nonce), _stretched(passphrase, header)
+        secret.expose(), header.associated(), bytes.fromhex(header.nonce), _derive_key(passphrase, header)
     )
-    return _written(msgspec.structs.replace(header, ciphertext=ciphertext.hex()))
+    return _encode_file(msgspec.structs.replace(header, ciphertext=ciphertext.hex()))
 
 
-def _as_typed(line: bytes) -> bytes:
+def _normalise_passphrase(line: bytes) -> bytes:
     return text_in(line, "cp1252").rstrip("\r\ufffd").encode()
 
 
 def unsealed(secret: Secret, label: Label) -> bytes:
-    """The file of a test key, which nothing protects."""
-    return _written(
+    """Return the file of an unencrypted test key."""
+    return _encode_file(
         Unsealed(
             version=1,
             test=True,
@@ -144,23 +147,29 @@ def unsealed(secret: Secret, label: Label) -> bytes:
 
 
 def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, test_keys: bool) -> Secret:
-    """The key in the file, which must be this office's and for this work. Raises KeyRefused.
+    """Open the key in the file, which must have the label's owner and role. Raises KeyRefused.
 
-    `test_keys`: a key that nothing protects opens as well.
+    `test_keys` also accepts an unencrypted key.
     """
-    anew = if_lost(label, path.parent)
-    file = _File(path, anew)
-    found = file.read(raw)
-    file.check(found.purpose == label.role.value, "role", f"this is a key for '{found.purpose}'", _named(label))
-    file.check(found.did == label.did, "owner", f"this is a key of {_shown(found.did)}", _named(label))
-    if isinstance(found, Unsealed):
-        file.check(found.test, "malformed", "a key without protection that is not marked 'test: true'", anew)
-        file.check(test_keys, "test-key", "a test key, which nothing protects", "make real keys, with a passphrase")
-        secret = Secret(file.from_hex("seed", found.seed, _SEED_BYTES))
+    remedy = if_lost(label, path.parent)
+    reader = _KeyFileReader(path, remedy)
+    stored = reader.read(raw)
+    reader.check(
+        stored.purpose == label.role.value, "role", f"this is a key for '{stored.purpose}'", _advise_right_file(label)
+    )
+    reader.check(
+        stored.did == label.did, "owner", f"this is a key of {_sanitise_did(stored.did)}", _advise_right_file(label)
+    )
+    if isinstance(stored, Unsealed):
+        reader.check(stored.test, "malformed", "a key without protection that is not marked 'test: true'", remedy)
+        reader.check(test_keys, "test-key", "a test key, which nothing protects", "make real keys, with a passphrase")
+        secret = Secret(reader.from_hex("seed", stored.seed, _SEED_BYTES))
     else:
-        secret = file.unlocked(found, passphrase)
-    public_key = file.from_hex("public_key", found.public_key, _SEED_BYTES)
-    file.check(public_half(secret) == public_key, "inconsistent", "the public key is not that of the secret one", anew)
+        secret = reader.unlocked(stored, passphrase)
+    public_key = reader.from_hex("public_key", stored.public_key, _SEED_BYTES)
+    reader.check(
+        public_half(secret) == public_key, "inconsistent", "the public key is not that of the secret one", remedy
+    )
     return secret
 
 
@@ -173,12 +182,12 @@ def claims(raw: bytes, public_key: bytes) -> bool:
 
 
 def public_half(secret: Secret) -> bytes:
-    """The Ed25519 public key of a seed, 32 bytes."""
+    """Derive the Ed25519 public key of a seed, 32 bytes."""
     return SigningKey(secret.expose()).verify_key.encode()
 
 
 def option_for_keys(folder: Path) -> str:
-    """What an advised command needs to open the keys in this folder; empty unless they are test keys."""
+    """Return the option that a suggested command needs to open these keys; empty unless they are test keys."""
     for path in filter(Path.is_file, folder.glob("*.key.json")):
         with suppress(OSError, msgspec.DecodeError, UnicodeDecodeError), path.open("rb") as file:
             msgspec.json.decode(text_in(file.read(MOST_BYTES)), type=Unsealed)
@@ -187,71 +196,72 @@ def option_for_keys(folder: Path) -> str:
 
 
 def replacing_command(office: str, role: KeyRole, keys: Path, consortium: str = "FILE") -> str:
-    """The command that replaces a key in the folder `keys` by means of the recovery key."""
+    """Format the command that replaces a key in the folder `keys` by means of the recovery key."""
     folder, file = shlex.quote(str(keys)), shlex.quote(consortium)
     command = f"ipchain node rotate {office} {role.value} --keys {folder} --recovery FOLDER --consortium {file}"
     return command + option_for_keys(keys)
 
 
 def if_lost(label: Label, folder: Path) -> str:
-    """The remedy for a key file that is missing or damaged."""
-    restore, office = "restore the file from a backup", label.did.rpartition(":")[2]
+    """Describe the remedy for a key file that is missing or damaged."""
+    restore = "restore the file from a backup"
+    office = label.did.rpartition(":")[2]
     if label.role is KeyRole.RECOVERY:
         return restore
     return f"{restore}, or replace the key: {replacing_command(office, label.role, folder)}"
 
 
-class _File:
+class _KeyFileReader:
     """Reads one key file and names it in every refusal."""
 
-    def __init__(self, path: Path, anew: str) -> None:
+    def __init__(self, path: Path, remedy: str) -> None:
         self._path = path
-        self._anew = anew
+        self._remedy = remedy
 
-    def check(self, right: bool, reason: Reason, found: str, remedy: str) -> None:  # noqa: FBT001 - the finding itself
-        if not right:
-            self.refuse(reason, found, remedy)
+    def check(self, is_valid: bool, reason: Reason, problem: str, remedy: str) -> None:  # noqa: FBT001 - a condition
+        if not is_valid:
+            self.refuse(reason, problem, remedy)
 
-    def refuse(self, reason: Reason, found: str, remedy: str) -> NoReturn:
+    def refuse(self, reason: Reason, problem: str, remedy: str) -> NoReturn:
         # The cause is left out: messages of a parser may quote what it read.
-        raise KeyRefused(reason, self._path, found, remedy) from None
+        raise KeyRefused(reason, self._path, problem, remedy) from None
 
     def read(self, raw: bytes) -> Sealed | Unsealed:
-        self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._anew)
+        self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._remedy)
         try:
             return msgspec.json.decode(text_in(raw), type=Sealed | Unsealed)
         except msgspec.ValidationError as error:
-            self.refuse("malformed", f"not a key file of this version ({error})", self._anew)
+            self.refuse("malformed", f"not a key file of this version ({error})", self._remedy)
         except (msgspec.DecodeError, UnicodeDecodeError):
-            self.refuse("malformed", "this is not JSON", self._anew)
+            self.refuse("malformed", "this is not JSON", self._remedy)
 
-    def unlocked(self, found: Sealed, passphrase: Secret | None) -> Secret:
-        # First what it would cost to try: a file from elsewhere could ask for hours, or for all memory.
-        in_bounds = LEAST.ops <= found.ops <= MOST_OPS and LEAST.memory_bytes <= found.mem <= MOST_MEMORY_BYTES
-        told = f"it asks for {found.ops} passes over {found.mem:,} bytes"
-        allowed = f"at most {MOST_OPS} over {MOST_MEMORY_BYTES:,} are allowed: {self._anew}"
-        self.check(in_bounds, "cost", told, allowed)
-        self.from_hex("salt", found.salt, argon2id.SALTBYTES)
-        nonce = self.from_hex("nonce", found.nonce, _NONCE_BYTES)
-        ciphertext = self.from_hex("ciphertext", found.ciphertext, _SEED_BYTES + 16)
+    def unlocked(self, stored: Sealed, passphrase: Secret | None) -> Secret:
+        # Check the cost first: a file from elsewhere could demand hours, or all memory.
+        in_bounds = LEAST.ops <= stored.ops <= MOST_OPS and LEAST.memory_bytes <= stored.mem <= MOST_MEMORY_BYTES
+        problem = f"it asks for {stored.ops} passes over {stored.mem:,} bytes"
+        allowed = f"at most {MOST_OPS} over {MOST_MEMORY_BYTES:,} are allowed: {self._remedy}"
+        self.check(in_bounds, "cost", problem, allowed)
+        self.from_hex("salt", stored.salt, argon2id.SALTBYTES)
+        nonce = self.from_hex("nonce", stored.nonce, _NONCE_BYTES)
+        ciphertext = self.from_hex("ciphertext", stored.ciphertext, _SEED_BYTES + 16)
         if passphrase is None:
             self.refuse("passphrase", "the key is sealed", "give its passphrase, for example with '--passphrase-file'")
         # The bytes of a passphrase count. If they fail, its file may have been saved again in another encoding.
         raw = passphrase.expose()
-        for spelling in dict.fromkeys((raw, _as_typed(raw))):
-            key = _stretched(Secret(spelling), found)
+        for spelling in dict.fromkeys((raw, _normalise_passphrase(raw))):
+            key = _derive_key(Secret(spelling), stored)
             with suppress(CryptoError):
-                return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, found.associated(), nonce, key))
-        wrong = "wrong passphrase, or the file was changed"
-        raise KeyRefused("passphrase", self._path, wrong, "try again, or restore the file")
+                return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, stored.associated(), nonce, key))
+        message = "wrong passphrase, or the file was changed"
+        raise KeyRefused("passphrase", self._path, message, "try again, or restore the file")
 
     def from_hex(self, field: str, text: str, size_bytes: int) -> bytes:
-        right = len(text) == 2 * size_bytes and _HEX.fullmatch(text) is not None
-        self.check(right, "malformed", f"'{field}' is not {2 * size_bytes} hexadecimal digits", self._anew)
+        is_valid = len(text) == 2 * size_bytes and _HEX.fullmatch(text) is not None
+        self.check(is_valid, "malformed", f"'{field}' is not {2 * size_bytes} hexadecimal digits", self._remedy)
         return bytes.fromhex(text)
 
 
-def _stretched(passphrase: Secret, file: Sealed) -> bytes:
+def _derive_key(passphrase: Secret, file: Sealed) -> bytes:
     try:
         return argon2id.kdf(_SEED_BYTES, passphrase.expose(), bytes.fromhex(file.salt), file.ops, file.mem)
     except CryptoError:
@@ -259,13 +269,13 @@ def _stretched(passphrase: Secret, file: Sealed) -> bytes:
         raise ComputerError(f"no {file.mem:,} bytes of memory are free, which the passphrase needs") from None
 
 
-def _written(file: Sealed | Unsealed) -> bytes:
+def _encode_file(file: Sealed | Unsealed) -> bytes:
     return msgspec.json.format(msgspec.json.encode(file), indent=2) + b"\n"
 
 
-def _named(label: Label) -> str:
+def _advise_right_file(label: Label) -> str:
     return f"name the file with the {label.role.value} key of {label.did}"
 
 
-def _shown(did: str) -> str:
+def _sanitise_did(did: str) -> str:
     return did if did.isprintable() and len(did) <= 80 else "somebody else"

@@ -31,10 +31,10 @@ FILES: Final = {role: f"{role.value}.key.json" for role in KeyRole}
 """The name of each key's file in the office's folder."""
 
 NEXT: Final = {role: f"{role.value}.next.json" for role in KeyRole}
-"""The name of a key that will replace it."""
+"""The file name of each pending key, which will replace the current one."""
 
-_FORMER: Final = "reading.until-"
-"""How the files of former reading keys begin; their public key follows."""
+_FORMER_PREFIX: Final = "reading.until-"
+"""The prefix of the files of former reading keys. The start of the succeeding public key follows."""
 
 
 ON_LEDGER: Final = (KeyRole.EVENT, KeyRole.CONSENSUS)
@@ -44,37 +44,39 @@ ON_LEDGER: Final = (KeyRole.EVENT, KeyRole.CONSENSUS)
 def make_keys(folder: Path, network: str, office: OfficeId, passphrase: Secret | None, cost: Cost = MODERATE) -> Card:
     """Make the keys of an office, sealed with the passphrase; without one they are test keys.
 
-    Raises UsageError where one is there already, ComputerError where they cannot be written.
+    Raises UsageError if a key exists already, ComputerError if they cannot be written.
     """
-    here = FolderOnDisk(folder)
+    disk = FolderOnDisk(folder)
     try:
-        here.make()
-        private(here, folder, ())
-        if taken := sorted({NAME, *FILES.values()} & {*here.names()}):
-            raise UsageError(f"{folder / taken[0]} is there already; keys are never written over, so name a new folder")
+        disk.make()
+        private(disk, folder, ())
+        if existing := sorted({NAME, *FILES.values()} & {*disk.names()}):
+            raise UsageError(
+                f"{folder / existing[0]} is there already; keys are never written over, so name a new folder"
+            )
         seeds = {role: Secret(randombytes(32)) for role in KeyRole}
         card = Card(network, office, PublicKeys(*(public_half(secret) for secret in seeds.values())))
         files = {NAME: card_text(card, seeds).encode()}
         for role, secret in seeds.items():
             label = Label(did_of(network, office), role)
-            files[FILES[role]] = _file_of(secret, label, passphrase, cost)
-        _create_all(here, files)
+            files[FILES[role]] = _encode_key_file(secret, label, passphrase, cost)
+        _create_all(disk, files)
     except OSError as error:
         raise ComputerError(f"cannot make keys in {folder}: {error.strerror}") from error
     return card
 
 
-def _create_all(here: FolderOnDisk, files: Mapping[str, bytes]) -> None:
-    """All files or none: half an identity would only be in the way of the next attempt."""
-    made: list[str] = []
+def _create_all(disk: FolderOnDisk, files: Mapping[str, bytes]) -> None:
+    """Create all files or none, because an incomplete set would block the next attempt."""
+    created: list[str] = []
     try:
         for name, content in files.items():
-            here.create(name, content)
-            made.append(name)
-        here.sync()
+            disk.create(name, content)
+            created.append(name)
+        disk.sync()
     except OSError:
-        for name in made:
-            here.remove(name)
+        for name in created:
+            disk.remove(name)
         raise
 
 
@@ -95,7 +97,7 @@ def open_signer(
             f"{office} is not a member of '{consortium.network}'; members: {', '.join(consortium.members)}"
         )
     consensus, event = (
-        _current_key(folder, consortium, office, role, passphrase, test_keys=test_keys)
+        _open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys)
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT)
     )
     return OfficeSigner(office, consortium.network, consensus, event)
@@ -113,18 +115,24 @@ def open_cipher(
 
     After a revocation it still decrypts older texts. An office that lost its reading key runs normally otherwise.
     """
-    network, role, names = consortium.network, KeyRole.READING, FolderOnDisk(folder).names()
+    network = consortium.network
+    role = KeyRole.READING
+    names = FolderOnDisk(folder).names()
     keys = consortium.history.keys_at(role, consortium.epochs[-1])
-    has_one = office in keys and not {FILES[role], NEXT[role]}.isdisjoint(names)
-    current = [_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys)] if has_one else []
-    newer = later_names(FolderOnDisk(folder), role)
+    secrets = []
+    if office in keys and (FILES[role] in names or NEXT[role] in names):
+        secrets.append(_open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys))
+
     # Keys changed on the ledger are stored beside the first; each decrypts the texts of its period.
-    beside = [*_former_names(FolderOnDisk(folder)), *newer, *([FILES[role]] if newer and FILES[role] in names else [])]
-    former = [open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in beside]
-    return SealingCipher(office, network, (*current, *former), keys)
+    later_files = later_names(FolderOnDisk(folder), role)
+    other_files = [*_list_former_files(FolderOnDisk(folder)), *later_files]
+    if later_files and FILES[role] in names:
+        other_files.append(FILES[role])
+    secrets += [open_file(folder, name, network, office, role, passphrase, test_keys=test_keys) for name in other_files]
+    return SealingCipher(office, network, tuple(secrets), keys)
 
 
-def _current_key(
+def _open_current_key(
     folder: Path,
     consortium: ConsortiumFile,
     office: OfficeId,
@@ -133,46 +141,46 @@ def _current_key(
     *,
     test_keys: bool,
 ) -> Secret:
-    """The key that the consortium file names. If that is the pending key, it replaces the old file."""
+    """Open the key that the consortium file names. If that is the pending key, it replaces the old file."""
     wanted = consortium.key_of(office, role)
-    here = FolderOnDisk(folder)
-    if NEXT[role] in here.names() and wanted is not None and claims(here.read(NEXT[role]), wanted):
+    disk = FolderOnDisk(folder)
+    if NEXT[role] in disk.names() and wanted is not None and claims(disk.read(NEXT[role]), wanted):
         open_key(folder, consortium.network, office, role, passphrase, test_keys=test_keys, waiting=True)
-        if role is KeyRole.READING and FILES[role] in here.names():
-            here.rename(FILES[role], f"{_FORMER}{wanted.hex()[:16]}.json")
-        here.rename(NEXT[role], FILES[role])
-        here.sync()
-    # A key that came over the ledger, once the file has it as well.
-    newer = later_names(here, role) if wanted is not None else []
-    name = next((one for one in newer if claims(here.read(one), wanted or b"")), FILES[role])
+        if role is KeyRole.READING and FILES[role] in disk.names():
+            disk.rename(FILES[role], f"{_FORMER_PREFIX}{wanted.hex()[:16]}.json")
+        disk.rename(NEXT[role], FILES[role])
+        disk.sync()
+    # The consortium file may name a key that was first changed on the ledger.
+    newer = later_names(disk, role) if wanted is not None else []
+    name = next((candidate for candidate in newer if claims(disk.read(candidate), wanted or b"")), FILES[role])
     secret = open_file(folder, name, consortium.network, office, role, passphrase, test_keys=test_keys)
     if public_half(secret) != wanted:
-        has = "no" if wanted is None else "another"
-        found = f"the consortium file has {has} {role.value} key for {office}"
+        quantifier = "no" if wanted is None else "another"
+        problem = f"the consortium file has {quantifier} {role.value} key for {office}"
         tenures = consortium.history.tenures.get((office, role), ())
         remedy = "use the newest of both, the same at every office"
         if all(public_half(secret) != tenure.key for tenure in tenures):
             remedy = f"keys and file are of two networks, or the file is older; {remedy}"
-        raise KeyRefused("stranger", folder / FILES[role], found, remedy)
+        raise KeyRefused("stranger", folder / FILES[role], problem, remedy)
     return secret
 
 
 def next_key(
     folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None, cost: Cost = MODERATE
 ) -> Secret:
-    """Make the key that will replace one of this office's. It waits beside it for a consortium file that has it.
+    """Create the pending key that will replace one of this office's, once a consortium file names it.
 
-    Raises UsageError where one waits already, ComputerError where it cannot be written.
+    Raises UsageError if one is pending already, ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
     label = Label(did_of(network, office), role)
-    here = FolderOnDisk(folder)
+    disk = FolderOnDisk(folder)
     try:
         # The folder is missing after a lost disk.
-        here.make()
-        private(here, folder, ())
-        here.create(NEXT[role], _file_of(secret, label, passphrase, cost))
-        here.sync()
+        disk.make()
+        private(disk, folder, ())
+        disk.create(NEXT[role], _encode_key_file(secret, label, passphrase, cost))
+        disk.sync()
     except FileExistsError:
         raise UsageError(f"{folder / NEXT[role]} waits already; remove it to make another") from None
     except OSError as error:
@@ -183,27 +191,27 @@ def next_key(
 def seal_again(
     folder: Path, network: str, office: OfficeId, passphrase: Secret, new: Secret, cost: Cost = MODERATE
 ) -> tuple[str, ...]:
-    """Put the keys that are in the folder under a new passphrase; their names. Interrupted, it can be called again.
+    """Encrypt the folder's keys under a new passphrase, and return their file names. Safe to repeat if interrupted.
 
-    Raises KeyRefused where neither passphrase opens a key; then nothing was changed.
+    Raises KeyRefused if neither passphrase opens a key; then nothing was changed.
     """
-    here = FolderOnDisk(folder)
-    names = {name: role for files in (FILES, NEXT) for role, name in files.items() if name in here.names()}
-    names |= dict.fromkeys(_former_names(here), KeyRole.READING)
-    names |= {name: role for role in KeyRole for name in later_names(here, role)}
-    ready: dict[str, bytes] = {}
+    disk = FolderOnDisk(folder)
+    names = {name: role for files in (FILES, NEXT) for role, name in files.items() if name in disk.names()}
+    names |= dict.fromkeys(_list_former_files(disk), KeyRole.READING)
+    names |= {name: role for role in KeyRole for name in later_names(disk, role)}
+    resealed_files: dict[str, bytes] = {}
     for name, role in names.items():
-        secret = _opened_by_either(folder, name, network, office, role, (passphrase, new))
-        ready[name] = sealed(secret, Label(did_of(network, office), role), new, cost)
+        secret = _open_with_either(folder, name, network, office, role, (passphrase, new))
+        resealed_files[name] = sealed(secret, Label(did_of(network, office), role), new, cost)
     try:
-        for name, content in ready.items():
-            put_file(here, name, content)
+        for name, content in resealed_files.items():
+            put_file(disk, name, content)
     except OSError as error:
         raise ComputerError(f"cannot write keys in {folder}: {error.strerror}") from error
-    return tuple(ready)
+    return tuple(resealed_files)
 
 
-def _opened_by_either(
+def _open_with_either(
     folder: Path, name: str, network: str, office: OfficeId, role: KeyRole, passphrases: tuple[Secret, Secret]
 ) -> Secret:
     old, new = passphrases
@@ -225,9 +233,9 @@ def open_key(
     test_keys: bool = False,
     waiting: bool = False,
 ) -> Secret:
-    """One secret key. Raises KeyRefused for files that others can read, that are another's, or that do not open.
+    """Open one secret key. Raises KeyRefused if others can read it, it has another owner, or it cannot be decrypted.
 
-    `waiting`: the one that will replace it.
+    `waiting` selects the pending key instead of the current one.
     """
     name = (NEXT if waiting else FILES)[role]
     return open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
@@ -243,16 +251,16 @@ def open_file(
     *,
     test_keys: bool = False,
 ) -> Secret:
-    """The key in the file of this name. Raises like `open_key`."""
+    """Open the key in the file of this name. Raises like `open_key`."""
     path, label = folder / name, Label(did_of(network, office), role)
-    here = FolderOnDisk(folder)
+    disk = FolderOnDisk(folder)
     try:
-        private(here, folder, (path.name,))
-        raw = here.read(path.name)
+        private(disk, folder, (path.name,))
+        raw = disk.read(path.name)
     except FileNotFoundError:
         keygen = f"ipchain node keygen {office} --network {network} --keys {shlex.quote(str(folder))}"
-        if_none = f"name the folder of the keys with --keys; a new office makes them with: {keygen}"
-        remedy = if_none if {NAME, *FILES.values()}.isdisjoint(here.names()) else if_lost(label, folder)
+        keygen_advice = f"name the folder of the keys with --keys; a new office makes them with: {keygen}"
+        remedy = keygen_advice if {NAME, *FILES.values()}.isdisjoint(disk.names()) else if_lost(label, folder)
         raise KeyRefused("absent", path, "there is no such key", remedy) from None
     except OSError as error:
         raise ComputerError(f"cannot read {path}: {error.strerror}") from error
@@ -260,25 +268,25 @@ def open_file(
 
 
 def later(role: KeyRole) -> str:
-    """The file name prefix of keys that were changed on the ledger."""
+    """Return the file name prefix of keys that were changed on the ledger."""
     return f"{role.value}.since-"
 
 
-def later_names(here: FolderOnDisk, role: KeyRole) -> list[str]:
-    """The files of such keys (`event_keys`)."""
-    return sorted(name for name in here.names() if name.startswith(later(role)))
+def later_names(disk: FolderOnDisk, role: KeyRole) -> list[str]:
+    """List the files of keys that were changed on the ledger."""
+    return sorted(name for name in disk.names() if name.startswith(later(role)))
 
 
-def _former_names(here: FolderOnDisk) -> list[str]:
-    """The files of reading keys that were replaced."""
-    return sorted(name for name in here.names() if name.startswith(_FORMER))
+def _list_former_files(disk: FolderOnDisk) -> list[str]:
+    """List the files of reading keys that were replaced."""
+    return sorted(name for name in disk.names() if name.startswith(_FORMER_PREFIX))
 
 
-def _file_of(secret: Secret, label: Label, passphrase: Secret | None, cost: Cost) -> bytes:
+def _encode_key_file(secret: Secret, label: Label, passphrase: Secret | None, cost: Cost) -> bytes:
     return unsealed(secret, label) if passphrase is None else sealed(secret, label, passphrase, cost)
 
 
-def private(here: FolderOnDisk, folder: Path, names: tuple[str, ...]) -> None:
-    """Raises KeyRefused where others may read these files, or the folder."""
-    if exposed := here.exposure(names):
+def private(disk: FolderOnDisk, folder: Path, names: tuple[str, ...]) -> None:
+    """Raise KeyRefused if other users can read these files, or the folder."""
+    if exposed := disk.exposure(names):
         raise KeyRefused("exposed", folder, "others may know these keys", exposed)

@@ -29,42 +29,48 @@ _PUBLIC_KEY: Final = re.compile(r"[0-9a-f]{64}", re.ASCII)
 
 
 def key_lines(keys: PublicKeys) -> Iterator[str]:
-    """`event: 5f0a...`, one line for each role."""
+    """Yield one line for each role, such as `event: 5f0a...`."""
     for role in KeyRole:
         yield f"{role.value}: {keys.of(role).hex()}"
 
 
 def public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
-    """The keys of one office; None if one is missing or wrong, which is noted.
+    """Parse the keys of one office. Return None after reporting a missing or invalid key.
 
-    `seen` has every key of the file so far, with its place: one key never has two roles or two owners.
+    `seen` has every key of the file so far, with its location: one key never has two roles or two owners.
     """
-    read = {role: form.value(role.value, public_key) for role in KeyRole}
-    before = len(form.problems)
-    for role, key in read.items():
+    keys_by_role = {role: form.value(role.value, public_key) for role in KeyRole}
+    earlier_problem_count = len(form.problems)
+    for role, key in keys_by_role.items():
         entry = form.node.entry(role.value)
-        here = f"{form.what} as '{role.value}'"
-        if entry is not None and key is not None and (first := seen.setdefault(key, here)) != here:
-            said = f"this key is already used in {first}"
+        if entry is None or key is None:
+            continue
+        location = f"{form.what} as '{role.value}'"
+        first_location = seen.setdefault(key, location)
+        if first_location != location:
+            message = f"this key is already used in {first_location}"
             form.problems.append(
-                Problem("E206", entry.value.spot, said, "each office has a key of its own for each role")
+                Problem("E206", entry.value.spot, message, "each office has a key of its own for each role")
             )
-    known = [key for key in read.values() if key is not None]
-    return PublicKeys(*known) if len(known) == len(read) and len(form.problems) == before else None
+
+    valid_keys = [key for key in keys_by_role.values() if key is not None]
+    if len(valid_keys) != len(keys_by_role) or len(form.problems) != earlier_problem_count:
+        return None
+    return PublicKeys(*valid_keys)
 
 
 def did(text: str) -> tuple[str, OfficeId] | InvalidValue:
-    """Network and office."""
+    """Parse a DID into its network and office."""
     return parts_of(text) or InvalidValue(
         "E206", f"'{truncate(text)}' names no office", "write 'did:ipchain:NETWORK:EM'"
     )
 
 
 def public_key(text: str) -> bytes | InvalidValue:
-    """32 bytes that Ed25519 can check signatures with."""
+    """Parse a valid Ed25519 public key of 32 bytes."""
     if _PUBLIC_KEY.fullmatch(text) is None:
-        said = f"'{truncate(text, 20)}' is not a public key"
-        return InvalidValue("E206", said, "copy the 64 digits (0-9, a-f) from the office's card")
+        message = f"'{truncate(text, 20)}' is not a public key"
+        return InvalidValue("E206", message, "copy the 64 digits (0-9, a-f) from the office's card")
     key = bytes.fromhex(text)
     if not crypto_core_ed25519_is_valid_point(key):
         return InvalidValue("E206", f"'{truncate(text, 20)}' is not a valid Ed25519 key", "copy it once more")
@@ -72,7 +78,7 @@ def public_key(text: str) -> bytes | InvalidValue:
 
 
 def text_of(path: Path) -> bytes:
-    """More bytes than the guard allows in any encoding, at most; it refuses them then. Raises ComputerError."""
+    """Read a file, but only enough for the YAML size limit to refuse it in any encoding. Raises ComputerError."""
     try:
         with path.open("rb") as file:
             return file.read(4 * (MOST_BYTES + 2))
@@ -81,7 +87,7 @@ def text_of(path: Path) -> bytes:
 
 
 def tree_in(raw: bytes, name: str) -> Node:
-    """The YAML of a file in any usual encoding, also with a mail's line ends and quoting. Raises ScenarioError."""
+    """Parse YAML in any usual encoding, also with an e-mail's line ends and quoting. Raises ScenarioError."""
     lines = _LINE_END.split(text_in(raw, "cp1252"))
     while any(lines) and all(line.startswith(">") for line in lines if line):
         lines = [line[1:].removeprefix(" ") for line in lines]
@@ -89,7 +95,7 @@ def tree_in(raw: bytes, name: str) -> Node:
 
 
 def format_one(text: str) -> int | InvalidValue:
-    """The first version of a format is the only one so far."""
+    """Parse the version of a file format. Only version 1 exists."""
     return (
         1 if text == "1" else InvalidValue("E302", f"'{truncate(text)}' is no format this version reads", "write '1'")
     )

@@ -24,28 +24,28 @@ def forbid_core_dumps() -> None:
     """
     import resource  # noqa: PLC0415 - Windows lacks it, and imports this package for public keys
 
-    _, most = resource.getrlimit(resource.RLIMIT_CORE)
-    resource.setrlimit(resource.RLIMIT_CORE, (0, most))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_CORE)
+    resource.setrlimit(resource.RLIMIT_CORE, (0, hard_limit))
 
 
 MOST_BYTES: Final = 1_024
 
 
 def from_terminal(*, new: bool = False) -> Secret:
-    """Asked on the terminal and not shown; a new one is asked twice. Raises UsageError."""
+    """Prompt for a passphrase without echo; twice for a new one. Raises UsageError."""
     if sys.stdin is None or not sys.stdin.isatty():
         raise UsageError("there is no terminal to ask for a passphrase; use '--passphrase-file FILE'")
     try:
-        said = getpass.getpass("Passphrase: ")
-        if new and getpass.getpass("The same again: ") != said:
+        passphrase = getpass.getpass("Passphrase: ")
+        if new and getpass.getpass("The same again: ") != passphrase:
             raise UsageError("the two passphrases differ; nothing was written")
     except EOFError:
         raise UsageError("no passphrase was given; nothing was done") from None
-    return _checked(said.encode(), "the passphrase")
+    return _parse_passphrase(passphrase.encode(), "the passphrase")
 
 
 def from_file(path: Path) -> Secret:
-    """The first line of a file with mode 0600 or less. Raises KeyRefused."""
+    """Read the first line of a file with mode 0600 or less. Raises KeyRefused."""
     try:
         if exposed := exposure_of(path):
             raise KeyRefused("exposed", path, "others may know this passphrase", exposed)
@@ -55,32 +55,32 @@ def from_file(path: Path) -> Secret:
     except OSError as error:
         raise ComputerError(f"{path} cannot be read: {error.strerror}") from None
     with os.fdopen(descriptor, "rb") as file:
-        read = file.read(MOST_BYTES + 1)
-    return _checked(read, str(path))
+        content = file.read(MOST_BYTES + 1)
+    return _parse_passphrase(content, str(path))
 
 
 def from_descriptor(descriptor: int) -> Secret:
-    """The first line of what a parent process hands over, until it closes its end."""
+    """Read a descriptor until the parent process closes its end, and return the first line."""
     try:
-        read = b""
-        while len(read) <= MOST_BYTES and (part := os.read(descriptor, MOST_BYTES)):
-            read += part
+        content = b""
+        while len(content) <= MOST_BYTES and (part := os.read(descriptor, MOST_BYTES)):
+            content += part
     except OSError as error:
         raise ComputerError(f"the passphrase cannot be read from descriptor {descriptor}: {error.strerror}") from None
-    return _checked(read, f"descriptor {descriptor}")
+    return _parse_passphrase(content, f"descriptor {descriptor}")
 
 
 def from_environment(name: str, environment: Mapping[str, str]) -> Secret:
-    """For tests alone: the value of a variable."""
+    """Read the passphrase from an environment variable. For tests only."""
     if name not in environment:
         raise UsageError(f"there is no environment variable {name}")
-    return _checked(environment[name].encode(), f"the variable {name}")
+    return _parse_passphrase(environment[name].encode(), f"the variable {name}")
 
 
-def _checked(read: bytes, where: str) -> Secret:
-    if len(read) > MOST_BYTES:
-        raise UsageError(f"{where} holds more than {MOST_BYTES:,} bytes; a passphrase is one line")
-    line = read.split(b"\n", 1)[0].removesuffix(b"\r")
+def _parse_passphrase(content: bytes, source: str) -> Secret:
+    if len(content) > MOST_BYTES:
+        raise UsageError(f"{source} holds more than {MOST_BYTES:,} bytes; a passphrase is one line")
+    line = content.split(b"\n", 1)[0].removesuffix(b"\r")
     if not line:
-        raise UsageError(f"{where} is empty; a passphrase has at least one character")
+        raise UsageError(f"{source} is empty; a passphrase has at least one character")
     return Secret(line)

@@ -22,24 +22,26 @@ from ipchain.node.local_network.state import BROKER, NetworkState, Region, folde
 
 
 def bring_up(folder: Path, state: NetworkState) -> NetworkState:
-    """Start every broker that does not run. Raises BrokerProblem; those that were started before it stay."""
+    """Start every broker that is not running. Raises BrokerProblem; brokers started before the error keep running."""
     idle = [region for region in state.regions if not runs(state, region.name)]
     if not idle:
         return state
     program = find_program(state.make)
-    with ExitStack() as held:
+    with ExitStack() as reservations:
         # Reserve all ports first, because each broker's configuration names the others.
-        ports = {region.name: held.enter_context(ReservedPort(state.listen, region.port)).number for region in idle}
-        state = _at(state, ports)
+        ports = {
+            region.name: reservations.enter_context(ReservedPort(state.listen, region.port)).number for region in idle
+        }
+        state = _assign_ports(state, ports)
         state = msgspec.structs.replace(state, make=program.make)
         for region in state.regions:
             if region.name not in ports:
                 continue
             home = (folder / region.name).absolute()  # so that `ps` shows the folder
-            started = start_broker(program, state.plan(region), home, region.port, home / "broker.log")
+            broker = start_broker(program, state.plan(region), home, region.port, home / "broker.log")
             # Until the state file lists it, no other command could stop it.
-            with guarded(started):
-                state = msgspec.structs.replace(state, processes={**state.processes, region.name: started})
+            with guarded(broker):
+                state = msgspec.structs.replace(state, processes={**state.processes, region.name: broker})
                 write_state(folder, state)
     return state
 
@@ -61,9 +63,9 @@ def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
 
 
 def round_us(folder: Path, state: NetworkState, region: Region) -> int:
-    """How long a broker takes to pass two messages on. Raises NoEntry with the reason when it does not."""
-    here = state.plan(region).reached_here
-    return probe(here, region.port, state.network, OPERATOR, credentials_of(folder, OPERATOR))
+    """Measure how long a broker takes to forward two messages. Raises ConnectFailed if it does not."""
+    host = state.plan(region).reached_here
+    return probe(host, region.port, state.network, OPERATOR, credentials_of(folder, OPERATOR))
 
 
 def connect_as_operator(folder: Path, state: NetworkState, region: Region) -> ProbeConnection:
@@ -85,13 +87,13 @@ def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:
 def take_down_unlisted(folder: Path) -> int:
     """Stop offices, then brokers, of a folder whose state file is damaged. Returns how many."""
     offices, brokers = [], []
-    for started, arguments in process.started_for(folder):
+    for candidate, arguments in process.started_for(folder):
         if arguments[1:4] in {("-m", "ipchain", "node"), ("-m", "ipchain", "gateway")}:
-            offices.append(started)
+            offices.append(candidate)
         elif Path(arguments[0]).name in tuple(Make):
-            brokers.append(started)
-    for started in (*offices, *brokers):
-        process.end(started)
+            brokers.append(candidate)
+    for candidate in (*offices, *brokers):
+        process.end(candidate)
     return len(offices) + len(brokers)
 
 
@@ -114,10 +116,10 @@ def revoke(folder: Path, state: NetworkState, office: OfficeId) -> NetworkState:
 
 def runs(state: NetworkState, name: str) -> bool:
     """Whether the process started under this name still runs."""
-    started = state.processes.get(name)
-    return started is not None and process.is_running(started)
+    named_process = state.processes.get(name)
+    return named_process is not None and process.is_running(named_process)
 
 
-def _at(state: NetworkState, ports: dict[str, int]) -> NetworkState:
+def _assign_ports(state: NetworkState, ports: dict[str, int]) -> NetworkState:
     regions = (msgspec.structs.replace(region, port=ports.get(region.name, region.port)) for region in state.regions)
     return msgspec.structs.replace(state, regions=tuple(regions))
