@@ -7,7 +7,7 @@ statement, only when the counter reaches a quorum.
 Source: PBFT paper, section 4.2. The first vote of a member counts; a different second one is evidence.
 Bounded: at most 2K slots (`ensure` is called only for sequences inside the window), each with two votes per member.
 
-Not here: the effects of a quorum (`normal_case`).
+Not here: the effects of a quorum (`voting`).
 """
 
 from collections.abc import Sequence
