@@ -1,8 +1,8 @@
-"""Coverage guidance: keep the schedules that reached something new, and draw variants of them.
+"""Guide the fuzzer by coverage: keep the schedules that reached something new, and draw variants of them.
 
-A variant has the seed, settings and steps of its parent, and a few of the storm's faults moved, repeated, removed or
+A variant has the seed, settings and steps of its parent, and a few of its random faults moved, repeated, removed or
 added. It therefore runs like its parent up to the first change. Source: the corpus of AFL (Zalewski 2014), with pairs
-of protocol state and event in place of branches (`coverage.pairs_reached`).
+of protocol state and event in place of branches (see `coverage`).
 """
 
 from collections import Counter
@@ -26,84 +26,107 @@ from ipchain.search.fuzz.tuning import Pace
 Lineage = tuple[int, ...]
 """The seed of a schedule, then the seed of each variation of it."""
 
-_RAREST: Final = 32
-_DEEPEST: Final = 8
+_MAX_PARENTS: Final = 32
+_MAX_LINEAGE_LENGTH: Final = 8
 
 
 class Corpus:
-    """For each pair, the schedule that reached it first. The choices depend only on what was added, in order."""
+    """For each pair of protocol state and event, the schedule that reached it first.
+
+    Its choices depend only on what was added, and in which order.
+    """
 
     def __init__(self) -> None:
-        self._first: dict[Pair, Lineage] = {}
-        self._times: Counter[Pair] = Counter()
+        self._first_lineage: dict[Pair, Lineage] = {}
+        self._hit_counts: Counter[Pair] = Counter()
 
     def add(self, lineage: Lineage, pairs: Collection[Pair]) -> None:
-        """Note what a schedule reached."""
-        self._times.update(pairs)
+        """Record the pairs that a schedule reached."""
+        self._hit_counts.update(pairs)
         for pair in pairs:
-            self._first.setdefault(pair, lineage)
+            self._first_lineage.setdefault(pair, lineage)
 
     def planned(self, seeds: Collection[int]) -> list[Lineage]:
-        """One schedule for each seed: its own, or for every second one a variant of one that reached a rare pair."""
-        rare = sorted((self._times[pair], lineage) for pair, lineage in self._first.items() if len(lineage) < _DEEPEST)
-        parents = list(dict.fromkeys(lineage for _, lineage in rare))[:_RAREST]
+        """Plan one schedule per seed: the seed's own or, half of the time, a variant of one that hit a rare pair."""
+        rarest_first = sorted(
+            (self._hit_counts[pair], lineage)
+            for pair, lineage in self._first_lineage.items()
+            if len(lineage) < _MAX_LINEAGE_LENGTH
+        )
+        parents = list(dict.fromkeys(lineage for _, lineage in rarest_first))[:_MAX_PARENTS]
+
         plan: list[Lineage] = []
         for seed in seeds:
-            chance = RandomStream(seed, "fuzz:parent")
-            plan.append((*chance.choose(parents), seed) if parents and chance.happens(1, 2) else (seed,))
+            rng = RandomStream(seed, "fuzz:parent")
+            if parents and rng.happens(1, 2):
+                plan.append((*rng.choose(parents), seed))
+            else:
+                plan.append((seed,))
         return plan
 
 
 def varied(schedule: Scenario, seed: int, prefix: str = "") -> Scenario:
-    """A variant. Only the faults whose id has this prefix change, and none ends later than the last of them did."""
-    chance = RandomStream(seed, "fuzz:variant")
-    free = [
-        one
-        for one in schedule.faults
-        if one.id.startswith(prefix)
-        and one.after is None
-        and one.kind != "byzantine"
-        and not one.id.startswith(OUT_OF_THE_CORE)
+    """Draw a variant of a schedule.
+
+    Only the faults whose id has this prefix change, and none ends later than the last of them did.
+    """
+    rng = RandomStream(seed, "fuzz:variant")
+    mutable_faults = [fault for fault in schedule.faults if _is_mutable(fault, prefix)]
+    fixed_faults = [fault for fault in schedule.faults if fault not in mutable_faults]
+    until_us = max([SECOND, *((fault.from_us or 0) + fault.for_us for fault in mutable_faults)])
+    ledger_scenario = rng.choose(ledgers_of(schedule)) if schedule.ledgers else schedule
+    new_faults = [
+        replace(fault, ledger=ledger_scenario.ledger)
+        for fault in storm(rng, _build_fault_targets(ledger_scenario), until_us)
     ]
-    fixed = [one for one in schedule.faults if one not in free]
-    until_us = max([SECOND, *((one.from_us or 0) + one.for_us for one in free)])
-    part = chance.choose(ledgers_of(schedule)) if schedule.ledgers else schedule
-    fresh = [replace(one, ledger=part.ledger) for one in storm(chance, _targets(part), until_us)]
-    loses_disk = any(one.id == LOST_DISK for one in free)
-    for number in range(chance.between(1, 4)):
-        name, roll = f"{prefix}near-{seed}-{number}", chance.below(5)
+
+    loses_disk = any(fault.id == LOST_DISK for fault in mutable_faults)
+    for number in range(rng.between(1, 4)):
+        fault_id = f"{prefix}near-{seed}-{number}"
+        roll = rng.below(5)
         if loses_disk:  # with other faults, the loss is beyond what the model tolerates
-            free = [_moved(one, chance, until_us) for one in free]
-        elif roll < 2 or not free:
-            free.append(replace(chance.choose(fresh), id=name))
+            mutable_faults = [_shift_fault(fault, rng, until_us) for fault in mutable_faults]
+        elif roll < 2 or not mutable_faults:
+            mutable_faults.append(replace(rng.choose(new_faults), id=fault_id))
         elif roll == 2:
-            free.append(replace(_moved(chance.choose(free), chance, until_us), id=name))
+            repeated_fault = _shift_fault(rng.choose(mutable_faults), rng, until_us)
+            mutable_faults.append(replace(repeated_fault, id=fault_id))
         elif roll == 3:
-            place = chance.below(len(free))
-            free[place] = _moved(free[place], chance, until_us)
-        elif not prefix or len(free) > 1:
-            del free[chance.below(len(free))]
+            index = rng.below(len(mutable_faults))
+            mutable_faults[index] = _shift_fault(mutable_faults[index], rng, until_us)
+        elif not prefix or len(mutable_faults) > 1:
+            del mutable_faults[rng.below(len(mutable_faults))]
+
+    # These two expectations presume the faults as they were drawn.
+    expectations = tuple(
+        expectation for expectation in schedule.expect if prefix or expectation.id not in {STEADY, WORKS}
+    )
     return replace(
         schedule,
         name=f"{schedule.name.partition('-near-')[0]}-near-{seed}",
-        faults=(*free, *fixed),
-        expect=tuple(
-            one for one in schedule.expect if prefix or one.id not in {STEADY, WORKS}
-        ),  # they presume the faults
+        faults=(*mutable_faults, *fixed_faults),
+        expect=expectations,
     )
 
 
-def _moved(fault: Fault, chance: RandomStream, until_us: Micros) -> Fault:
-    """The fault a little earlier or later, and up to twice as long or short."""
-    begins = (fault.from_us or 0) + chance.between(-fault.for_us, fault.for_us)
-    begins = max(0, min(begins, until_us - MILLISECOND))
-    lasts = chance.between(fault.for_us // 2 + 1, 2 * fault.for_us)
-    return replace(fault, from_us=begins, for_us=min(lasts, until_us - begins))
+def _is_mutable(fault: Fault, prefix: str) -> bool:
+    """Return whether a variant may change this fault."""
+    if not fault.id.startswith(prefix) or fault.id.startswith(OUT_OF_THE_CORE):
+        return False
+    return fault.after is None and fault.kind != "byzantine"
 
 
-def _targets(schedule: Scenario) -> FaultTargets:
+def _shift_fault(fault: Fault, rng: RandomStream, until_us: Micros) -> Fault:
+    """Move the fault a little earlier or later, and make it between half and twice as long."""
+    start_us = (fault.from_us or 0) + rng.between(-fault.for_us, fault.for_us)
+    start_us = max(0, min(start_us, until_us - MILLISECOND))
+    duration_us = rng.between(fault.for_us // 2 + 1, 2 * fault.for_us)
+    return replace(fault, from_us=start_us, for_us=min(duration_us, until_us - start_us))
+
+
+def _build_fault_targets(schedule: Scenario) -> FaultTargets:
     model = MODELS[schedule.consensus.model]
     timeout_us = max(100 * MILLISECOND, model.message_table.leader_timeout_us(schedule.consensus.settings))
-    pace = Pace(timeout_us // 15, timeout_us, 0, 1, tiny=False)
+    pace = Pace(delay_us=timeout_us // 15, timeout_us=timeout_us, block_interval_us=0, block_size=1, tiny=False)
     offices = tuple(office.code for office in schedule.offices)
     return FaultTargets(offices, model.tolerated(len(schedule.consensus.members)), pace)

@@ -1,9 +1,10 @@
-"""Histories: faults in an order that a storm almost never has. Each takes the place of a storm.
+"""Build histories: scripted sequences of faults that random ones almost never produce.
 
-Every message takes exactly one delay here. So the messages that answer each other travel in steps, and a short cut
-between two steps loses exactly one of them (the heard-of model, Charron-Bost and Schiper 2009).
+A history replaces the random faults (the storm) of a fuzzing schedule. Every message takes exactly one delay here, so
+requests and responses travel in lockstep, and a short partition between two communication steps loses exactly one of
+them (the heard-of model, Charron-Bost and Schiper 2009).
 
-Not here: the consortium and its healing (`schedule.drawn_history`).
+`schedule` builds the consortium, and heals it afterwards.
 """
 
 from collections.abc import Callable, Sequence
@@ -45,124 +46,155 @@ History = Callable[[Scenario, RandomStream, FaultTargets], Scenario]
 
 
 def histories_of(model: str) -> tuple[History, ...]:
-    """Those that fit a model, each as often as it is to be drawn."""
-    # Tendermint leaves no round before it has heard a quorum in it, so waiting makes none fail.
-    rounds = (with_late_rounds, with_late_rounds, with_rival_locks) if model == "tendermint" else (with_cut_rounds,) * 3
+    """List the histories that fit a consensus model. One that is repeated is drawn more often."""
+    histories: list[History] = []
+    if MODELS[model].trust == "may lie":
+        if model == "tendermint":
+            # Tendermint leaves no round before it has heard a quorum in it, so holding messages makes none fail.
+            histories += [with_late_rounds, with_late_rounds, with_rival_locks]
+        else:
+            histories += [with_cut_rounds] * 3
+
     is_built_in = model in get_args(ModelName)
-    return (
-        *(rounds if MODELS[model].trust == "may lie" else ()),
-        *[with_interrupted_changes] * (is_built_in and MODELS[model].next_epoch is not None),
-        *[with_lost_disk] * is_built_in,
-    )
+    if is_built_in and MODELS[model].next_epoch is not None:
+        histories.append(with_interrupted_changes)
+    if is_built_in:
+        histories.append(with_lost_disk)
+    return tuple(histories)
 
 
 # ---- rounds that fail -----------------------------------------------------------------------------
 
-_MOST_WAITS: Final = 8
+_MAX_BACKOFF: Final = 8
 """Timeouts double up to this factor."""
 
 _LATE_PERIODS: Final = 30
 
 
-def with_cut_rounds(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """Twice, every office gets a filing, and round after round fails at that height."""
+def with_cut_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Give every office a filing, and make round after round fail at that height. Do so twice."""
     faults: list[Fault] = []
     steps: list[Step] = []
-    at_us, quorum = 2 * targets.pace.timeout_us, MODELS[scenario.consensus.model].quorum(len(targets.offices))
+    at_us = 2 * targets.pace.timeout_us
+    quorum = MODELS[scenario.consensus.model].quorum(len(targets.offices))
     for _ in range(2):
         steps += filings_at(scenario, targets.offices, at_us + 1, len(steps))
-        at_us = _cut_rounds(faults, chance, targets, quorum, at_us) + _MOST_WAITS * targets.pace.timeout_us
+        at_us = _add_failing_rounds(faults, rng, targets, quorum, at_us) + _MAX_BACKOFF * targets.pace.timeout_us
     return replace(scenario, faults=tuple(faults), steps=tuple(steps), duration_us=at_us)
 
 
-def _cut_rounds(faults: list[Fault], chance: RandomStream, targets: FaultTargets, quorum: int, at_us: Micros) -> Micros:
-    """Messages wait until the round has timed out, and then travel for a few steps. One office hears the last step.
+def _add_failing_rounds(
+    faults: list[Fault], rng: RandomStream, targets: FaultTargets, quorum: int, at_us: Micros
+) -> Micros:
+    """Append to `faults` what makes several rounds fail, and return the time at which the last fault ends.
 
-    The next round begins without its word, so locks of several rounds differ. The last round gets one step further,
-    among a bare quorum, and its office may decide. The others then go on without it. Returns the end.
+    Messages are held until the round has timed out, and then travel for a few steps. Only one office, the receiver,
+    gets the last step. The next round begins without its message, so locks of several rounds differ. The last round
+    gets one step further, among a bare quorum, and its receiver may decide. The others then go on without it.
     """
-    offices, timeout_us, delay_us = targets.offices, targets.pace.timeout_us, targets.pace.delay_us
-    order, depth = chance.sample(offices, len(offices)), chance.choose((2, 3, 3, 3, 4))
-    hearers = [order[turn % len(order)] for turn in range(chance.choose((2, 3, 3, 3, 4, 5)))]
+    offices = targets.offices
+    timeout_us = targets.pace.timeout_us
+    delay_us = targets.pace.delay_us
+    shuffled_offices = rng.sample(offices, len(offices))
+    step_count = rng.choose((2, 3, 3, 3, 4))
+    round_count = rng.choose((2, 3, 3, 3, 4, 5))
+    receivers = [shuffled_offices[round_ % len(offices)] for round_ in range(round_count)]
 
-    def under_way_us(step: int) -> Micros:
-        """The messages that waited are step 1, and arrive at `at_us`."""
+    def in_flight_at_us(step: int) -> Micros:
+        """Return a time at which a step's messages are in flight. The held ones are step 1, and arrive at `at_us`."""
         return at_us + (step - 1) * delay_us - delay_us // 2
 
-    def lose(step: int, unheard: Sequence[OfficeId], deaf: Sequence[OfficeId] = ()) -> None:
-        cut = Partition(unheard=tuple(sorted(unheard)), deaf=tuple(sorted(deaf)))
-        _add(faults, "partition", cut, under_way_us(step), delay_us // 4)
+    def drop_step(step: int, unheard: Sequence[OfficeId], deaf: Sequence[OfficeId] = ()) -> None:
+        """Drop a step's messages from the `unheard` offices to the `deaf` ones, or to all if none is deaf."""
+        partition = Partition(unheard=tuple(sorted(unheard)), deaf=tuple(sorted(deaf)))
+        _add_fault(faults, "partition", partition, in_flight_at_us(step), delay_us // 4)
 
-    for turn, hearer in enumerate(hearers):
-        waits_us = min(2 << turn, _MOST_WAITS) * timeout_us + chance.between(timeout_us // 4, timeout_us)
-        _add(faults, "clog", Clog(offices), at_us, waits_us)
-        at_us += waits_us
-        is_last = turn == len(hearers) - 1
-        if turn:
-            lose(1, (hearers[turn - 1],))
-        if is_last and order[quorum:]:
-            lose(depth, offices, order[quorum:])
-        lose(depth + is_last, offices, [office for office in offices if office != hearer])
-        at_us = under_way_us(depth + is_last)
-    lasts_us = _MOST_WAITS * timeout_us
-    _add(faults, "partition", Partition(unheard=(hearers[-1],)), at_us, lasts_us)
-    return at_us + lasts_us
+    for round_, receiver in enumerate(receivers):
+        hold_us = min(2 << round_, _MAX_BACKOFF) * timeout_us + rng.between(timeout_us // 4, timeout_us)
+        _add_fault(faults, "clog", Clog(offices), at_us, hold_us)
+        at_us += hold_us
+
+        is_last_round = round_ == round_count - 1
+        if round_ > 0:
+            drop_step(1, (receivers[round_ - 1],))
+        if is_last_round and shuffled_offices[quorum:]:
+            drop_step(step_count, offices, shuffled_offices[quorum:])
+        last_step = step_count + 1 if is_last_round else step_count
+        drop_step(last_step, offices, [office for office in offices if office != receiver])
+        at_us = in_flight_at_us(last_step)
+
+    duration_us = _MAX_BACKOFF * timeout_us
+    _add_fault(faults, "partition", Partition(unheard=(receivers[-1],)), at_us, duration_us)
+    return at_us + duration_us
 
 
-def with_late_rounds(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """One office gets proposals too late, so a lock needs the votes of all others. Another is heard by few or none.
+def with_late_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Delay the proposals to one office, so that a lock needs the votes of all others. Drop the messages of another.
 
-    The roles change after about a round.
+    That one is heard by few offices or none. The roles change after about a round.
     """
-    offices, timeout_us = targets.offices, targets.pace.timeout_us
+    offices = targets.offices
+    timeout_us = targets.pace.timeout_us
     faults: list[Fault] = []
     at_us = 0
     for _ in range(_LATE_PERIODS):
-        late, unheard, *others = chance.sample(offices, len(offices))
-        lasts_us = chance.between(2 * timeout_us, 5 * timeout_us)
-        if chance.happens(3, 4):
-            _add(faults, "slow", Slow((late,), None, chance.between(timeout_us // 2, 2 * timeout_us)), at_us, lasts_us)
-        deaf = tuple(sorted(chance.sample((late, *others), len(others) + chance.below(2))))
-        _add(faults, "partition", Partition(unheard=(unheard,), deaf=deaf), at_us, lasts_us)
-        at_us += lasts_us
+        late_office, unheard_office, *other_offices = rng.sample(offices, len(offices))
+        duration_us = rng.between(2 * timeout_us, 5 * timeout_us)
+        if rng.happens(3, 4):
+            extra_delay_us = rng.between(timeout_us // 2, 2 * timeout_us)
+            _add_fault(faults, "slow", Slow((late_office,), plus_us=extra_delay_us), at_us, duration_us)
+        deaf_count = len(other_offices) + rng.below(2)
+        deaf_offices = tuple(sorted(rng.sample((late_office, *other_offices), deaf_count)))
+        _add_fault(faults, "partition", Partition(unheard=(unheard_office,), deaf=deaf_offices), at_us, duration_us)
+        at_us += duration_us
     load = filings(Fraction(1 + SECOND // (4 * timeout_us)), offices, 0, at_us)
     return replace(scenario, faults=tuple(faults), load=(load,), duration_us=at_us)
 
 
-def with_rival_locks(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """In the first rounds of the ledger two offices lock in turn, each alone. Tendermint's timeouts give the times.
+def with_rival_locks(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Let two offices lock in turn, each alone, in the ledger's first rounds. The times follow Tendermint's timeouts.
 
     In each round the rival misses the proposal, and every other office but the one that locks misses a prevote. If the
-    two propose in rounds 2 and 3, they hold different values, and each is shown a polka older than its lock.
+    two propose in rounds 2 and 3, they hold different values, and each is shown a polka (a quorum of prevotes) that is
+    older than its lock.
     """
-    offices, timeout_us, delay_us = targets.offices, targets.pace.timeout_us, targets.pace.delay_us
+    offices = targets.offices
+    timeout_us = targets.pace.timeout_us
+    delay_us = targets.pace.delay_us
     settings = cast("TendermintSettings", scenario.consensus.settings)
     settings = replace(settings, propose_timeout_us=timeout_us, vote_timeout_us=timeout_us // 2)
-    rivals = offices[2:4] if chance.happens(3, 4) else chance.sample(offices, 2)
+    rivals = offices[2:4] if rng.happens(3, 4) else rng.sample(offices, 2)
+
     faults: list[Fault] = []
     at_us = 2 * timeout_us
     steps = filings_at(scenario, offices, at_us, 0)
-    for round_ in range(chance.choose((3, 3, 3, 4, 7))):
-        proposer, locker, rival = offices[round_ % len(offices)], rivals[round_ % 2], rivals[1 - round_ % 2]
-        nil = rival if rival != proposer else next(one for one in offices if one not in rivals)
-        voters = [one for one in offices if one not in {nil, proposer}]
-        # The precommits wait, so that all begin the next round at the same time.
-        held_us = at_us + propose_wait_us(round_, settings) + delay_us * 3 // 2
+    for round_ in range(rng.choose((3, 3, 3, 4, 7))):
+        proposer = offices[round_ % len(offices)]
+        locker = rivals[round_ % 2]
+        rival = rivals[1 - round_ % 2]
+        nil_voter = rival if rival != proposer else next(office for office in offices if office not in rivals)
+        voters = [office for office in offices if office not in {nil_voter, proposer}]
+
+        # The precommits are held, so that all begin the next round at the same time.
+        hold_from_us = at_us + propose_wait_us(round_, settings) + delay_us * 3 // 2
         wait_us = vote_wait_us(round_, settings)
-        _add(faults, "clog", Clog(offices), held_us, 2 * wait_us)
-        ends_us = held_us + 3 * wait_us
-        for office in (one for one in offices if one != locker):
-            missed = proposer if office == nil else next(one for one in voters if one != office)
-            cut = Partition(unheard=(missed,), deaf=(office,))
-            _add(faults, "partition", cut, at_us - delay_us // 4, ends_us - at_us)
-        at_us = ends_us
+        _add_fault(faults, "clog", Clog(offices), hold_from_us, 2 * wait_us)
+        end_us = hold_from_us + 3 * wait_us
+
+        for office in offices:
+            if office == locker:
+                continue
+            missed_sender = proposer if office == nil_voter else next(voter for voter in voters if voter != office)
+            partition = Partition(unheard=(missed_sender,), deaf=(office,))
+            _add_fault(faults, "partition", partition, at_us - delay_us // 4, end_us - at_us)
+        at_us = end_us
     consensus = replace(scenario.consensus, settings=settings)
     return replace(scenario, consensus=consensus, faults=tuple(faults), steps=steps, duration_us=at_us)
 
 
-def filings_at(scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first: int) -> tuple[Step, ...]:
-    """One at each office, numbered from `first`."""
-    names = {office: f"round-{number}" for number, office in enumerate(offices, first)}
+def filings_at(scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first_number: int) -> tuple[Step, ...]:
+    """Build one filing of a design at each office, numbered from `first_number`."""
+    names = {office: f"round-{number}" for number, office in enumerate(offices, first_number)}
     acts = (Register(RightId(name), Kind.DESIGN, office, scenario.parties[0].id) for office, name in names.items())
     return tuple(Step(act.right, "register", act, at_us, None, "final", "", "", 0) for act in acts)
 
@@ -180,25 +212,28 @@ _INTERRUPTIONS: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
 )
 
 
-def with_interrupted_changes(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """Offices are expelled and admitted again. Some steps after each ballot the leader is cut off, or offices restart.
+def with_interrupted_changes(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Expel offices and admit them again. A few delays after each vote, cut off the leader or restart offices.
 
-    The next leader then replaces a change that is not final, or an office finds one on its disk.
+    The next leader then replaces a membership change that is not final, or an office finds one on its disk.
     """
-    offices, timeout_us, delay_us = targets.offices, targets.pace.timeout_us, targets.pace.delay_us
+    offices = targets.offices
+    timeout_us = targets.pace.timeout_us
+    delay_us = targets.pace.delay_us
     faults: list[Fault] = []
     steps: list[Step] = []
     at_us = 4 * timeout_us
-    for office in chance.sample(offices[1:], 2):
+    for office in rng.sample(offices[1:], 2):
         for content in (ExpelOffice(office), AdmitOffice(office)):
             name = f"members-{len(steps) // 2}"
             steps.append(proposal(name, offices[0], content, at_us))
             at_us += 2 * timeout_us
-            steps.append(ballots(f"{name}-ballots", name, tuple((one, "yes") for one in offices), at_us))
-            at_us += chance.between(3, 8) * delay_us + delay_us // 2
-            lasts_us = chance.between(timeout_us, 5 * timeout_us)
-            _add(faults, *chance.choose(_INTERRUPTIONS), at_us, lasts_us)
-            at_us += lasts_us + 3 * timeout_us
+            steps.append(ballots(f"{name}-ballots", name, tuple((voter, "yes") for voter in offices), at_us))
+            at_us += rng.between(3, 8) * delay_us + delay_us // 2
+            duration_us = rng.between(timeout_us, 5 * timeout_us)
+            kind, details = rng.choose(_INTERRUPTIONS)
+            _add_fault(faults, kind, details, at_us, duration_us)
+            at_us += duration_us + 3 * timeout_us
     rule = Rule(Fraction(1, 2), "all", more_than=True, veto=(), period_us=at_us)
     return replace(
         scenario,
@@ -218,27 +253,36 @@ LOST_DISK: Final = "lost-disk"
 _LOSSES: Final[tuple[DiskTrouble, ...]] = ("rolled-back", "rolled-back", "lose-last-writes", "lying", "lost")
 
 
-def with_lost_disk(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """One office loses what it has acknowledged. Nothing else fails, so the others remember how far it was.
+def with_lost_disk(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Let one office lose what it has acknowledged. Nothing else fails, so the others remember how far it was.
 
     It must catch up: without a vote, or with a new store if its own is gone or the others need its vote.
     """
-    offices, timeout_us, consensus = targets.offices, targets.pace.timeout_us, scenario.consensus
-    office, how = chance.choose(offices[1:]), chance.choose(_LOSSES)
-    begins_us, lasts_us = (chance.between(3 * timeout_us, 6 * timeout_us) for _ in range(2))
-    calm_us = begins_us + lasts_us + 4 * timeout_us
-    is_needed = may_be_away(consensus.settings, cast("ModelName", consensus.model), len(offices)) < 1
-    renewal = Step("new-store", "new-store", NewStore(office), calm_us, None, "final", "", "", 0)
-    renews = how == "lost" or is_needed or chance.happens(1, 4)
-    others = tuple(one for one in offices if one != office)
+    offices = targets.offices
+    timeout_us = targets.pace.timeout_us
+    consensus = scenario.consensus
+    victim = rng.choose(offices[1:])
+    loss = rng.choose(_LOSSES)
+    start_us = rng.between(3 * timeout_us, 6 * timeout_us)
+    duration_us = rng.between(3 * timeout_us, 6 * timeout_us)
+    calm_us = start_us + duration_us + 4 * timeout_us
+
+    steps: tuple[Step, ...] = ()
+    end_us = calm_us
+    is_vote_needed = may_be_away(consensus.settings, cast("ModelName", consensus.model), len(offices)) < 1
+    if loss == "lost" or is_vote_needed or rng.happens(1, 4):
+        steps = (Step("new-store", "new-store", NewStore(victim), calm_us, None, "final", "", "", 0),)
+        end_us += 2 * SECOND
+
+    other_offices = tuple(office for office in offices if office != victim)
     return replace(
         scenario,
-        load=(filings(Fraction(1 + SECOND // timeout_us), others, 0, calm_us),),
-        faults=(fault(LOST_DISK, "disk", DiskFault((office,), how), begins_us, lasts_us),),
-        steps=(renewal,) * renews,
-        duration_us=calm_us + 2 * SECOND * renews,
+        load=(filings(Fraction(1 + SECOND // timeout_us), other_offices, 0, calm_us),),
+        faults=(fault(LOST_DISK, "disk", DiskFault((victim,), loss), start_us, duration_us),),
+        steps=steps,
+        duration_us=end_us,
     )
 
 
-def _add(faults: list[Fault], kind: FaultKind, what: FaultDetails, from_us: Micros, for_us: Micros) -> None:
-    faults.append(fault(f"{kind}-{len(faults)}", kind, what, from_us, for_us))
+def _add_fault(faults: list[Fault], kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> None:
+    faults.append(fault(f"{kind}-{len(faults)}", kind, details, from_us, for_us))

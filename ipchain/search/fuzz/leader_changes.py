@@ -1,10 +1,10 @@
-"""A history in which one leader after the other is cut off, and the change to the next one is disturbed.
+"""Draw faults for the fuzzer in which one leader after another is cut off, and each leader change is disturbed.
 
-It knows no message of any protocol, and counts time in the protocol's own timeouts. Between the loss of a leader and
-the next block, offices store only terms and votes, so a crash point falls on one of these. Each schedule has only some
-of the disturbances (swarm testing, Groce and others 2012).
+The faults know no message of any protocol, and count time in the protocol's own timeouts. Between the loss of a leader
+and the next block, offices store only terms and votes, so a crash point falls on one of these. Each schedule has only
+some of the disturbances (swarm testing, Groce and others 2012).
 
-Not here: the consortium and its healing (`schedule.sometimes_with_leader_changes`).
+`schedule` builds the consortium, and heals it afterwards.
 """
 
 from collections.abc import Callable, Sequence
@@ -43,9 +43,9 @@ _CUTS: Final[_Cuts] = (
     ("lose", MessageFault(Fraction(1), _LEADER)),
     ("lose", MessageFault(Fraction(1), _LEADER)),
 )
-"""Unlike a partition, a loss spares the messages under way."""
+"""The ways to cut off a leader. Unlike a partition, message loss spares the messages in flight."""
 
-_POINTS: Final[tuple[Boundary, ...]] = (
+_CRASH_POINTS: Final[tuple[Boundary, ...]] = (
     "before-persist",
     "before-persist",
     "after-persist",
@@ -53,181 +53,221 @@ _POINTS: Final[tuple[Boundary, ...]] = (
     "half-sent",
 )
 
-_TIMEOUTS: Final = 20
-"""Only the last change begins after so many."""
+_DURATION_IN_TIMEOUTS: Final = 20
+"""After this many timeouts, only the last leader change begins."""
 
 
-def with_leader_changes(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """Add faults and steps, and set the duration. It ends during a change, which the core must then complete."""
-    return _Changes(scenario, chance, targets).drawn()
+def with_leader_changes(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Add faults and steps, and set the duration.
+
+    The faults end during a leader change, which the offices that are healed must then complete.
+    """
+    return _LeaderChanges(scenario, rng, targets).build()
 
 
-class _Changes:
-    """The faults and steps so far. A disturbance begins at `_now`, and returns how long it lasts."""
+class _LeaderChanges:
+    """Collects the faults and steps of a series of leader changes, while `_now_us` advances.
 
-    def __init__(self, scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> None:
-        self._scenario, self._chance, self._offices = scenario, chance, targets.offices
-        self._timeout_us, self._delay_us = targets.pace.timeout_us, targets.pace.delay_us
-        self._victims, self._tolerated = targets.offices, targets.tolerated
-        self._has_reads = MODELS[scenario.consensus.model].confirms and chance.happens(1, 2)
-        self._has_repeats = chance.happens(3 if self._has_reads else 1, 4)
+    A disturbance is a method that adds faults from `_now_us` on, and returns how long they last.
+    """
+
+    def __init__(self, scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> None:
+        self._scenario = scenario
+        self._rng = rng
+        self._offices = targets.offices
+        self._timeout_us = targets.pace.timeout_us
+        self._delay_us = targets.pace.delay_us
+        self._victims = targets.offices
+        self._tolerated = targets.tolerated
+        self._has_reads = MODELS[scenario.consensus.model].confirms and rng.happens(1, 2)
+        self._has_duplicates = rng.happens(3 if self._has_reads else 1, 4)
         self._faults: list[Fault] = []
         self._steps: list[Step] = []
-        self._now: Micros = 0
+        self._now_us: Micros = 0
 
-    def drawn(self) -> Scenario:
-        """Some changes follow the one before at once, when an office lags and the new leader has just begun."""
-        chance = self._chance
+    def build(self) -> Scenario:
+        """Draw the leader changes. Some follow at once, while an office lags and the new leader has just begun."""
+        rng = self._rng
         # A read is stale only if the others go on, which restarts mostly prevent.
-        mild = (self._nothing, self._quick_restart, *[self._bad_links] * 3)
-        harsh = (self._crash_points, self._restart_unheard) * 2 + (self._restart_between_steps, self._bad_links)
-        kinds = mild if self._has_reads and chance.happens(3, 4) else harsh
-        disturbances = chance.sample((*kinds, self._another_cut), chance.between(1, 2))
-        has_rivals = kinds is harsh and chance.happens(1, 2)
-        self._file(self._offices[:1], 0)
-        while self._now < _TIMEOUTS * self._timeout_us:
-            if not self._now or chance.happens(2, 3):
-                self._now += self._timeouts(2, 4)
-            if has_rivals and chance.happens(2, 3):
-                self._rival_quorums()
+        mild = (self._wait, self._restart_quickly, *[self._degrade_links] * 3)
+        harsh = (self._fail_random_elections, self._restart_unheard) * 2 + (
+            self._restart_between_steps,
+            self._degrade_links,
+        )
+        is_mild = self._has_reads and rng.happens(3, 4)
+        candidates = mild if is_mild else harsh
+        disturbances = rng.sample((*candidates, self._partition_another_office), rng.between(1, 2))
+        has_rivals = not is_mild and rng.happens(1, 2)
+
+        self._add_filings(self._offices[:1], 0)
+        while self._now_us < _DURATION_IN_TIMEOUTS * self._timeout_us:
+            if not self._now_us or rng.happens(2, 3):
+                self._now_us += self._draw_timeouts_us(2, 4)
+            if has_rivals and rng.happens(2, 3):
+                self._add_rival_quorums()
             else:
-                self._change([chance.choose(disturbances) for _ in range(chance.between(1, 2))])
-        self._last_change()
-        return replace(self._scenario, faults=tuple(self._faults), steps=tuple(self._steps), duration_us=self._now)
+                self._add_change([rng.choose(disturbances) for _ in range(rng.between(1, 2))])
+        self._add_last_change()
+        return replace(self._scenario, faults=tuple(self._faults), steps=tuple(self._steps), duration_us=self._now_us)
 
-    def _last_change(self) -> None:
-        """It hits the first offices, which may have to go on alone afterwards. The others may be down already."""
-        chance, size = self._chance, len(self._offices) - self._tolerated
-        self._victims, others = self._offices[:size], self._offices[size:]
-        self._now, self._has_reads = self._now + self._timeouts(3, 5), False
-        if not others or chance.happens(1, 2):
+    def _add_last_change(self) -> None:
+        """Hit the first offices, which may have to go on alone afterwards. The others may be down already."""
+        rng = self._rng
+        victim_count = len(self._offices) - self._tolerated
+        self._victims = self._offices[:victim_count]
+        other_offices = self._offices[victim_count:]
+        self._now_us += self._draw_timeouts_us(3, 5)
+        self._has_reads = False
+        if not other_offices or rng.happens(1, 2):
             # The old leader keeps a log that nobody has, and the others store terms that nobody hears of.
-            self._change([lambda: self._failed_elections(self._victims, "after-persist")], _CUTS[:1])
+            self._add_change([lambda: self._fail_elections(self._victims, "after-persist")], _CUTS[:1])
             return
-        self._file(self._victims, self._now)
-        lasts_us = chance.choose((self._restart_unheard, self._restart_unheard, self._restart_between_steps))()
-        self._add("crash", Crash(others), self._now, lasts_us)
-        self._now += lasts_us
 
-    def _change(self, disturbances: Sequence[Callable[[], Micros]], cuts: _Cuts = _CUTS) -> None:
-        """Cut the leader off at one of the steps of a block. Its last messages may all come again much later."""
-        chance, begins_us = self._chance, self._now
+        self._add_filings(self._victims, self._now_us)
+        disturb = rng.choose((self._restart_unheard, self._restart_unheard, self._restart_between_steps))
+        duration_us = disturb()
+        self._add_fault("crash", Crash(other_offices), self._now_us, duration_us)
+        self._now_us += duration_us
+
+    def _add_change(self, disturbances: Sequence[Callable[[], Micros]], cuts: _Cuts = _CUTS) -> None:
+        """Cut off the leader during one of the phases of a block. Its last messages may all arrive again much later."""
+        rng = self._rng
+        start_us = self._now_us
         if self._has_reads:
-            self._read(self._offices * 2, self._delay_us)
-            self._now += 4 * self._delay_us
-        self._file(self._offices, self._now)
-        kind, what = chance.choose(cuts)
-        # Often it gets the first replies, and nobody hears what it makes of them. A partition takes a step more.
-        self._now += chance.choose((self._delays(1, 1), self._delays(0, 3))) + self._delay_us * (kind == "partition")
-        cut_us = self._now
+            self._add_reads(self._offices * 2, self._delay_us)
+            self._now_us += 4 * self._delay_us
+        self._add_filings(self._offices, self._now_us)
+
+        kind, details = rng.choose(cuts)
+        # Often the leader gets the first responses, and nobody receives what it sends next.
+        self._now_us += rng.choose((self._draw_delays_us(1, 1), self._draw_delays_us(0, 3)))
+        if kind == "partition":  # it also drops the messages in flight
+            self._now_us += self._delay_us
+        cut_us = self._now_us
+
         for disturb in disturbances:
-            lasts_us = disturb()
+            duration_us = disturb()
             if self._has_reads:
-                self._read(self._offices * 2, lasts_us)
-            self._now += lasts_us
-        if kind != "crash" and self._has_reads and chance.happens(2, 3):
-            # A leader that was paused does not know that its time is over.
-            self._add("pause", Pause(_LEADER), cut_us + self._delay_us, self._now - cut_us - self._delay_us)
-            self._read(self._offices, self._delay_us)
-            self._now += self._timeouts(1, 3)
-        self._add(kind, what, cut_us, self._now - cut_us)
-        if self._has_repeats:
-            repeats = MessageFault(Fraction(1), spread_us=self._now - begins_us)
-            self._add("duplicate", repeats, begins_us, chance.choose((cut_us, self._now)) - begins_us)
+                self._add_reads(self._offices * 2, duration_us)
+            self._now_us += duration_us
+        if kind != "crash" and self._has_reads and rng.happens(2, 3):
+            # A leader that was paused does not know that it has been deposed.
+            self._add_fault("pause", Pause(_LEADER), cut_us + self._delay_us, self._now_us - cut_us - self._delay_us)
+            self._add_reads(self._offices, self._delay_us)
+            self._now_us += self._draw_timeouts_us(1, 3)
+        self._add_fault(kind, details, cut_us, self._now_us - cut_us)
 
-    def _rival_quorums(self) -> None:
-        """One bare quorum after the other chooses a leader. The offices that are in both crash as they vote."""
-        order = self._chance.sample(self._offices, len(self._offices))
-        spare = len(order) - MODELS[self._scenario.consensus.model].quorum(len(order))
-        spare = max(1, min(spare, (len(order) - 1) // 2))
-        first, second, shared = (tuple(sorted(one)) for one in (order[:spare], order[-spare:], order[spare:-spare]))
-        self._add("crash", Crash(_LEADER), self._now, self._delay_us)
-        self._file(self._offices, self._now + self._delay_us)
-        swap_us = self._now + self._timeout_us // 2
-        swap_us += self._crash_point(shared, self._chance.choose(_POINTS), swap_us)
-        ends_us = swap_us + self._timeouts(3, 4)
-        self._add("partition", Partition(isolate=first), self._now, swap_us - self._now)
-        self._add("partition", Partition(isolate=second), swap_us, ends_us - swap_us)
-        self._now = ends_us
+        if self._has_duplicates:
+            duplication = MessageFault(Fraction(1), spread_us=self._now_us - start_us)
+            end_us = rng.choose((cut_us, self._now_us))
+            self._add_fault("duplicate", duplication, start_us, end_us - start_us)
 
-    def _nothing(self) -> Micros:
-        return self._timeouts(2, 4)
+    def _add_rival_quorums(self) -> None:
+        """Let two bare quorums elect a leader, one after the other. The offices that are in both crash as they vote."""
+        offices = self._rng.sample(self._offices, len(self._offices))
+        spare_count = len(offices) - MODELS[self._scenario.consensus.model].quorum(len(offices))
+        spare_count = max(1, min(spare_count, (len(offices) - 1) // 2))
+        isolated_first = tuple(sorted(offices[:spare_count]))
+        isolated_second = tuple(sorted(offices[-spare_count:]))
+        in_both_quorums = tuple(sorted(offices[spare_count:-spare_count]))
 
-    def _quick_restart(self) -> Micros:
-        """Replies reach an office that has forgotten its questions."""
-        self._add("crash", Crash(self._some()), self._now + self._delays(0, 3), self._delay_us)
-        return self._timeouts(2, 4)
+        self._add_fault("crash", Crash(_LEADER), self._now_us, self._delay_us)
+        self._add_filings(self._offices, self._now_us + self._delay_us)
+        swap_us = self._now_us + self._timeout_us // 2
+        swap_us += self._crash_at_point(in_both_quorums, self._rng.choose(_CRASH_POINTS), swap_us)
+        end_us = swap_us + self._draw_timeouts_us(3, 4)
+        self._add_fault("partition", Partition(isolate=isolated_first), self._now_us, swap_us - self._now_us)
+        self._add_fault("partition", Partition(isolate=isolated_second), swap_us, end_us - swap_us)
+        self._now_us = end_us
 
-    def _bad_links(self) -> Micros:
-        """The next leader needs long for its first block, and later messages overtake those about it."""
-        chance, lasts_us = self._chance, self._timeouts(3, 5)
-        self._add("reorder", MessageFault(Fraction(1, 2), spread_us=self._timeout_us // 2), self._now, lasts_us)
-        if chance.happens(1, 2):
-            self._add("lose", MessageFault(Fraction(chance.between(1, 3), 10)), self._now, lasts_us)
-        return lasts_us
+    def _wait(self) -> Micros:
+        """Leave the leader change undisturbed."""
+        return self._draw_timeouts_us(2, 4)
 
-    def _another_cut(self) -> Micros:
-        """One more office misses what the others decide, or they cannot decide without it."""
-        lasts_us, office = self._timeouts(2, 3), (self._chance.choose(self._offices),)
-        cut = self._chance.choose((Partition(isolate=office), Partition(bridge=office)))
-        self._add("partition", cut, self._now, lasts_us)
-        self._file(self._offices, self._now + self._chance.below(lasts_us))
-        return lasts_us
+    def _restart_quickly(self) -> Micros:
+        """Restart offices so fast that they get responses to requests which they have forgotten."""
+        victims = self._draw_victims()
+        self._add_fault("crash", Crash(victims), self._now_us + self._draw_delays_us(0, 3), self._delay_us)
+        return self._draw_timeouts_us(2, 4)
 
-    def _crash_points(self) -> Micros:
-        return self._failed_elections(self._some(), self._chance.choose(_POINTS))
+    def _degrade_links(self) -> Micros:
+        """Reorder and perhaps lose messages, so that the next leader's first block is slow and gets overtaken."""
+        rng = self._rng
+        duration_us = self._draw_timeouts_us(3, 5)
+        reordering = MessageFault(Fraction(1, 2), spread_us=self._timeout_us // 2)
+        self._add_fault("reorder", reordering, self._now_us, duration_us)
+        if rng.happens(1, 2):
+            self._add_fault("lose", MessageFault(Fraction(rng.between(1, 3), 10)), self._now_us, duration_us)
+        return duration_us
 
-    def _failed_elections(self, offices: tuple[OfficeId, ...], point: Boundary) -> Micros:
-        """Elections fail at the same point, so that terms grow while logs do not."""
-        lasts_us = self._timeout_us // 2
-        for _ in range(self._chance.between(2, 4)):
-            lasts_us += self._crash_point(offices, point, self._now + lasts_us)
-        return lasts_us
+    def _partition_another_office(self) -> Micros:
+        """Let one more office miss what the others decide, or make it the only link between them."""
+        duration_us = self._draw_timeouts_us(2, 3)
+        target = (self._rng.choose(self._offices),)
+        partition = self._rng.choose((Partition(isolate=target), Partition(bridge=target)))
+        self._add_fault("partition", partition, self._now_us, duration_us)
+        self._add_filings(self._offices, self._now_us + self._rng.below(duration_us))
+        return duration_us
 
-    def _crash_point(self, offices: tuple[OfficeId, ...], point: Boundary, from_us: Micros) -> Micros:
-        """These offices crash at their next record. Half a timeout after the last block, that is a term or a vote."""
-        lasts_us = self._timeouts(2, 3)
-        self._add("crash", Crash(offices, point), from_us + self._delay_us, lasts_us - self._delay_us)
-        return lasts_us
+    def _fail_random_elections(self) -> Micros:
+        return self._fail_elections(self._draw_victims(), self._rng.choose(_CRASH_POINTS))
+
+    def _fail_elections(self, offices: tuple[OfficeId, ...], point: Boundary) -> Micros:
+        """Let several elections fail at the same crash point, so that terms grow while logs do not."""
+        duration_us = self._timeout_us // 2
+        for _ in range(self._rng.between(2, 4)):
+            duration_us += self._crash_at_point(offices, point, self._now_us + duration_us)
+        return duration_us
+
+    def _crash_at_point(self, offices: tuple[OfficeId, ...], point: Boundary, from_us: Micros) -> Micros:
+        """Crash these offices at their next record. Half a timeout after the last block, that is a term or a vote."""
+        duration_us = self._draw_timeouts_us(2, 3)
+        self._add_fault("crash", Crash(offices, point), from_us + self._delay_us, duration_us - self._delay_us)
+        return duration_us
 
     def _restart_between_steps(self) -> Micros:
-        """Messages wait until all have timed out, so that rivals begin together. A few steps later, offices restart."""
-        waits_us = self._timeouts(2, 3)
-        self._add("clog", Clog(self._offices), self._now, waits_us)
-        late = self._chance.choose(self._offices)
-        self._add("clog", Clog((late,)), self._now + waits_us + self._delays(0, 1), self._delays(1, 3))
-        waits_us += self._delays(0, 3)
-        self._add("crash", Crash(self._some()), self._now + waits_us, self._delay_us // 4)
-        return waits_us + self._delays(1, 6)
+        """Hold messages until all have timed out, so that rivals begin together. Restart offices a few delays later."""
+        elapsed_us = self._draw_timeouts_us(2, 3)
+        self._add_fault("clog", Clog(self._offices), self._now_us, elapsed_us)
+
+        late_office = self._rng.choose(self._offices)
+        late_from_us = self._now_us + elapsed_us + self._draw_delays_us(0, 1)
+        self._add_fault("clog", Clog((late_office,)), late_from_us, self._draw_delays_us(1, 3))
+
+        elapsed_us += self._draw_delays_us(0, 3)
+        self._add_fault("crash", Crash(self._draw_victims()), self._now_us + elapsed_us, self._delay_us // 4)
+        return elapsed_us + self._draw_delays_us(1, 6)
 
     def _restart_unheard(self) -> Micros:
-        """An office hears the others and is not heard, so it alone gets ahead. Then it restarts, or all do."""
-        lasts_us, office = self._timeouts(4, 12), (self._chance.choose(self._victims),)
-        self._add("partition", Partition(unheard=office), self._now, lasts_us)
-        self._add("crash", Crash(self._chance.choose((office, self._offices))), self._now + lasts_us, self._delay_us)
-        return lasts_us + self._delay_us
+        """Drop the outgoing messages of one office, so that it alone gets ahead. Then restart it, or all offices."""
+        duration_us = self._draw_timeouts_us(4, 12)
+        target = (self._rng.choose(self._victims),)
+        self._add_fault("partition", Partition(unheard=target), self._now_us, duration_us)
+        restarting = self._rng.choose((target, self._offices))
+        self._add_fault("crash", Crash(restarting), self._now_us + duration_us, self._delay_us)
+        return duration_us + self._delay_us
 
-    def _some(self) -> tuple[OfficeId, ...]:
-        """One office, half of them or all."""
-        count = self._chance.choose((1, max(1, len(self._victims) // 2), len(self._victims)))
-        return tuple(sorted(self._chance.sample(self._victims, count)))
+    def _draw_victims(self) -> tuple[OfficeId, ...]:
+        """Draw one of the possible victims, half of them, or all."""
+        count = self._rng.choose((1, max(1, len(self._victims) // 2), len(self._victims)))
+        return tuple(sorted(self._rng.sample(self._victims, count)))
 
-    def _timeouts(self, least: int, most: int) -> Micros:
-        return self._chance.between(least * self._timeout_us, most * self._timeout_us)
+    def _draw_timeouts_us(self, min_count: int, max_count: int) -> Micros:
+        return self._rng.between(min_count * self._timeout_us, max_count * self._timeout_us)
 
-    def _delays(self, least: int, most: int) -> Micros:
-        """So many steps and a half: the messages of the next step are under way."""
-        return self._chance.between(least, most) * self._delay_us + self._delay_us // 2
+    def _draw_delays_us(self, min_count: int, max_count: int) -> Micros:
+        """Draw some whole message delays and add half of one, so that the next messages are in flight."""
+        return self._rng.between(min_count, max_count) * self._delay_us + self._delay_us // 2
 
-    def _file(self, offices: Sequence[OfficeId], at_us: Micros) -> None:
+    def _add_filings(self, offices: Sequence[OfficeId], at_us: Micros) -> None:
         self._steps += filings_at(self._scenario, offices, at_us, len(self._steps))
 
-    def _read(self, offices: Sequence[OfficeId], within_us: Micros) -> None:
+    def _add_reads(self, offices: Sequence[OfficeId], within_us: Micros) -> None:
+        """Read the first filed right at each of these offices, at a random time in the next `within_us`."""
         for office in offices:
-            read, at_us = Query(RightId(self._steps[0].right), office, latest=True), self._chance.below(within_us)
-            self._steps.append(
-                Step(f"look-{len(self._steps)}", "query", read, self._now + at_us, None, "final", "", "", 0)
-            )
+            read = Query(RightId(self._steps[0].right), office, latest=True)
+            at_us = self._now_us + self._rng.below(within_us)
+            self._steps.append(Step(f"look-{len(self._steps)}", "query", read, at_us, None, "final", "", "", 0))
 
-    def _add(self, kind: FaultKind, what: FaultDetails, from_us: Micros, for_us: Micros) -> None:
-        self._faults.append(fault(f"change-{len(self._faults)}", kind, what, from_us, for_us))
+    def _add_fault(self, kind: FaultKind, details: FaultDetails, from_us: Micros, for_us: Micros) -> None:
+        self._faults.append(fault(f"change-{len(self._faults)}", kind, details, from_us, for_us))

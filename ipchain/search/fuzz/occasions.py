@@ -1,6 +1,7 @@
-"""Situations that single random faults almost never produce, each as a change to a schedule before its healing.
+"""Add to a fuzzing schedule a situation that single random faults almost never produce.
 
-Not here: which schedule gets which (`schedule`), and legal acts (`acts`).
+Each function changes the schedule's phase of random faults (the storm), before the offices are healed. `schedule`
+decides which schedule gets which, and `acts` draws legal acts.
 """
 
 from dataclasses import replace
@@ -31,52 +32,62 @@ _LEADER: Final = TargetRole("leader")
 
 
 def deafness(office: OfficeId, offices: tuple[OfficeId, ...]) -> Partition:
-    """The office's messages arrive, and it receives none."""
-    return Partition(unheard=tuple(other for other in offices if other != office), deaf=(office,))
+    """Build a one-way partition in which the office's messages arrive, but it receives none."""
+    return Partition(unheard=tuple(peer for peer in offices if peer != office), deaf=(office,))
 
 
-def with_deaf_office(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """One office is deaf for several timeouts, up to the rest of the storm."""
-    begins = chance.below(scenario.duration_us // 2)
-    lasts = min(targets.pace.timeout_us * chance.between(3, 20), scenario.duration_us - begins)
-    cut = deafness(chance.choose(targets.offices), targets.offices)
-    return _adding(scenario, fault("deaf", "partition", cut, begins, lasts))
+def with_deaf_office(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Let one office receive nothing for several timeouts, at most until the storm ends."""
+    start_us = rng.below(scenario.duration_us // 2)
+    duration_us = min(targets.pace.timeout_us * rng.between(3, 20), scenario.duration_us - start_us)
+    partition = deafness(rng.choose(targets.offices), targets.offices)
+    return _with_faults(scenario, fault("deaf", "partition", partition, start_us, duration_us))
 
 
-def with_late_replies(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """Messages come again, or only, some timeouts later: in a later election or view. Clients repeat their requests."""
-    timeout_us, storm_us = targets.pace.timeout_us, scenario.duration_us
-    spread_us = timeout_us * chance.between(2, 4)
+def with_late_replies(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Delay or duplicate messages by some timeouts, into a later election or view. Let clients resubmit requests."""
+    timeout_us = targets.pace.timeout_us
+    storm_us = scenario.duration_us
+    spread_us = timeout_us * rng.between(2, 4)
     kinds: tuple[FaultKind, ...] = ("reorder", "duplicate")
-    late = [
-        fault(f"late-{kind}", kind, MessageFault(Fraction(chance.between(3, 8), 10), spread_us=spread_us), 0, storm_us)
-        for kind in chance.choose((kinds, kinds, kinds[:1]))
-    ]
-    again = Insist((chance.choose(targets.offices),), timeout_us * chance.between(1, 3), chance.happens(1, 2))
-    return _adding(scenario, *late, fault("asked-again", "insist", again, 0, storm_us))
+    message_faults = []
+    for kind in rng.choose((kinds, kinds, kinds[:1])):
+        share = Fraction(rng.between(3, 8), 10)
+        message_faults.append(fault(f"late-{kind}", kind, MessageFault(share, spread_us=spread_us), 0, storm_us))
+
+    office = rng.choose(targets.offices)
+    resubmission = Insist((office,), every_us=timeout_us * rng.between(1, 3), elsewhere=rng.happens(1, 2))
+    return _with_faults(scenario, *message_faults, fault("asked-again", "insist", resubmission, 0, storm_us))
 
 
-def with_deposed_leaders(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """In place of the storm, one leader after the other is held up until it is replaced, and every office is asked.
+def with_deposed_leaders(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Replace the storm: stall one leader after another until it is deposed, and then read at every office.
 
-    Its messages are mostly kept back, so the replies to its last heartbeats arrive after the question.
+    Its messages are mostly held back, so the responses to its last heartbeats arrive after the read.
     """
-    timeout_us, storm_us = targets.pace.timeout_us, scenario.duration_us
+    timeout_us = targets.pace.timeout_us
+    storm_us = scenario.duration_us
     faults: list[Fault] = []
     reads: list[Step] = []
-    begins = chance.between(2 * timeout_us, 3 * timeout_us)
-    while begins + (lasts := chance.between(2 * timeout_us, 4 * timeout_us)) < storm_us:
-        kind, what = chance.choose(_HELD_UP)
-        faults.append(fault(f"deposed-{len(faults)}", kind, what, begins, lasts))
-        asked_us = begins + lasts - chance.between(1, timeout_us)
+    start_us = rng.between(2 * timeout_us, 3 * timeout_us)
+    while True:
+        duration_us = rng.between(2 * timeout_us, 4 * timeout_us)
+        if start_us + duration_us >= storm_us:
+            break
+        kind, details = rng.choose(_LEADER_STALLS)
+        faults.append(fault(f"deposed-{len(faults)}", kind, details, start_us, duration_us))
+        read_us = start_us + duration_us - rng.between(1, timeout_us)
         for office in targets.offices:
             read = Query(RightId("contested"), office, latest=True)
-            reads.append(Step(f"deposed-look-{len(reads)}", "query", read, asked_us, None, "final", "", "", 0))
-        begins += lasts + chance.between(timeout_us // 2, 2 * timeout_us)
-    return replace(scenario, faults=tuple(faults), steps=(*scenario.steps, *reads)) if faults else scenario
+            reads.append(Step(f"deposed-look-{len(reads)}", "query", read, read_us, None, "final", "", "", 0))
+        start_us += duration_us + rng.between(timeout_us // 2, 2 * timeout_us)
+
+    if not faults:
+        return scenario
+    return replace(scenario, faults=tuple(faults), steps=(*scenario.steps, *reads))
 
 
-_HELD_UP: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
+_LEADER_STALLS: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
     ("clog", Clog(_LEADER)),
     ("clog", Clog(_LEADER)),
     ("clog", Clog(_LEADER)),
@@ -87,29 +98,34 @@ _HELD_UP: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
 _DELAYS_IN_A_TIMEOUT: Final = 16
 
 
-def with_calm_network(scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> Scenario:
-    """Links so fast that no timeout needs to expire. Half of these schedules keep their storm.
+def with_calm_network(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
+    """Make the links so fast that no timeout needs to expire. Half of these schedules keep their storm.
 
-    In the others nothing fails, except that under Raft one office may be away for a while.
+    In the others nothing fails, except that under Raft one office may be unavailable for a while.
     """
     settings = scenario.consensus.settings
     timeout_us = MODELS[scenario.consensus.model].message_table.leader_timeout_us(settings)
     delay_us = min(targets.pace.delay_us, timeout_us // _DELAYS_IN_A_TIMEOUT)
     jitter = Jitter(absolute_us=delay_us // 4)
-    calm = replace(scenario, network=replace(scenario.network, delay_us=delay_us, jitter=jitter, shape="uniform"))
-    if chance.happens(1, 2):
-        return calm
-    if scenario.consensus.model != "raft":
-        return replace(calm, faults=())
-    office, begins = (chance.choose(targets.offices),), scenario.duration_us // 2
-    absences: tuple[tuple[FaultKind, FaultDetails], ...] = (
-        ("partition", Partition(isolate=office)),
-        ("pause", Pause(office)),
-        ("crash", Crash(office)),
+    calm_scenario = replace(
+        scenario, network=replace(scenario.network, delay_us=delay_us, jitter=jitter, shape="uniform")
     )
-    lasts: Micros = chance.between(begins // 2, begins)
-    return replace(calm, faults=(fault("away", *chance.choose(absences), begins, lasts),))
+    if rng.happens(1, 2):
+        return calm_scenario
+    if scenario.consensus.model != "raft":
+        return replace(calm_scenario, faults=())
+
+    target = (rng.choose(targets.offices),)
+    start_us = scenario.duration_us // 2
+    outages: tuple[tuple[FaultKind, FaultDetails], ...] = (
+        ("partition", Partition(isolate=target)),
+        ("pause", Pause(target)),
+        ("crash", Crash(target)),
+    )
+    duration_us: Micros = rng.between(start_us // 2, start_us)
+    kind, details = rng.choose(outages)
+    return replace(calm_scenario, faults=(fault("away", kind, details, start_us, duration_us),))
 
 
-def _adding(scenario: Scenario, *faults: Fault) -> Scenario:
+def _with_faults(scenario: Scenario, *faults: Fault) -> Scenario:
     return replace(scenario, faults=(*scenario.faults, *faults))

@@ -28,35 +28,41 @@ _CALM_US: Final[Micros] = MINUTE + SECOND
 
 
 def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
-    """The scenario with this seed, random faults throughout, and a fault-free minute at the end."""
-    chance, until_us = RandomStream(seed, "fuzz:overlay"), scenario.duration_us
-    drawn: list[Fault] = []
-    for part in ledgers_of(scenario):
-        offices = tuple(office.code for office in part.offices)
-        tolerated = MODELS[part.consensus.model].tolerated(len(part.consensus.members))
-        faults = storm(chance, FaultTargets(offices, tolerated, _PACE), until_us)
-        drawn += (replace(one, id=f"{part.ledger}-{one.id}".lstrip("-"), ledger=part.ledger) for one in faults)
+    """Return the scenario with this seed, random faults throughout, and a fault-free minute at the end."""
+    rng = RandomStream(seed, "fuzz:overlay")
+    until_us = scenario.duration_us
+    random_faults: list[Fault] = []
+    for ledger_scenario in ledgers_of(scenario):
+        ledger = ledger_scenario.ledger
+        offices = tuple(office.code for office in ledger_scenario.offices)
+        tolerated = MODELS[ledger_scenario.consensus.model].tolerated(len(ledger_scenario.consensus.members))
+        for new_fault in storm(rng, FaultTargets(offices, tolerated, _PACE), until_us):
+            fault_id = f"{ledger}-{new_fault.id}".lstrip("-")
+            random_faults.append(replace(new_fault, id=fault_id, ledger=ledger))
+
     for link in scenario.links:
-        for number in range(chance.below(4)):
-            begins = chance.below(until_us)
-            lasts = 1 + chance.below(min(MINUTE, until_us - begins))
-            drawn.append(fault(f"{link.id}-relay-{number}", "relay", relay_trouble(chance, link), begins, lasts))
+        for number in range(rng.below(4)):
+            start_us = rng.below(until_us)
+            duration_us = 1 + rng.below(min(MINUTE, until_us - start_us))
+            details = relay_trouble(rng, link)
+            random_faults.append(fault(f"{link.id}-relay-{number}", "relay", details, start_us, duration_us))
+
     return replace(
         scenario,
         name=f"{scenario.name}-{seed}",
         seed=seed,
         budget=Budget(),  # a truncated schedule proves nothing, and the campaign has its own budget
         duration_us=until_us + _CALM_US * (2 if scenario.ledgers else 1),
-        faults=(*scenario.faults, *(replace(one, id=DRAWN + one.id) for one in drawn)),
-        expect=tuple(one for one in scenario.expect if _is_promised(one)),
+        faults=(*scenario.faults, *(replace(new_fault, id=DRAWN + new_fault.id) for new_fault in random_faults)),
+        expect=tuple(filter(_is_invariant, scenario.expect)),
     )
 
 
 def not_judged(scenario: Scenario) -> int:
-    """How many of the scenario's expectations are dropped under random faults."""
-    return sum(not _is_promised(one) for one in scenario.expect)
+    """Count the scenario's expectations that are dropped under random faults."""
+    return sum(not _is_invariant(expectation) for expectation in scenario.expect)
 
 
-def _is_promised(one: Expectation) -> bool:
-    """True for a guarantee over the whole run, whatever goes wrong in it."""
-    return isinstance(one.check, Always) and one.kind != "violates" and one.within_us is None
+def _is_invariant(expectation: Expectation) -> bool:
+    """Return whether the expectation must hold over the whole run, whatever goes wrong in it."""
+    return isinstance(expectation.check, Always) and expectation.kind != "violates" and expectation.within_us is None

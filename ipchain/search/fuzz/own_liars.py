@@ -1,8 +1,8 @@
-"""Liars in the schedules of a user's Byzantine protocol, since draw 3.
+"""Draw the attacks on a user's Byzantine-fault-tolerant protocol, since version 3 of the fuzzer's generator.
 
 Most bugs of such a protocol show only when one office has decided and the others change the round without knowing it.
-So, time and again, a few honest offices hear everything and are not heard. The others then need the liar's vote, and
-the liar chooses how far each round gets (`ipchain.adversary.by_type`).
+So, repeatedly, a few honest offices receive everything while their own messages are lost. The others then need the
+Byzantine office's vote, and that office chooses how far each round gets (`ipchain.adversary.by_type`).
 """
 
 from collections.abc import Callable
@@ -18,62 +18,86 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Crash, Fault, Partition
 from ipchain.search.fuzz.fault_kinds import FaultTargets, fault
 
-_OFTEN: Final = {"withhold-votes": 7, "equivocate": 4, "no-proof": 4, "false-proof": 6, "campaign-early": 1}
-"""In how many of eight liars. Every other behaviour is in three."""
+_BEHAVIOUR_ODDS: Final = {"withhold-votes": 7, "equivocate": 4, "no-proof": 4, "false-proof": 6, "campaign-early": 1}
+"""How many of eight Byzantine offices have each behaviour. For any other behaviour it is three."""
 
-_OLDER: Final = ("twins", "selective", "censor", "forge", "silent")
-"""The behaviours that need no knowledge of messages. One liar in four has one of them."""
+_GENERIC_BEHAVIOURS: Final = ("twins", "selective", "censor", "forge", "silent")
+"""The behaviours that need no knowledge of message types. One Byzantine office in four has one of them."""
 
 
 def with_own_liars(scenario: Scenario, targets: FaultTargets, storm_us: Micros) -> Scenario:
-    """Give the liars behaviours for any protocol. In three schedules of four, unheard offices replace the storm."""
-    chance = RandomStream(scenario.seed, "fuzz:own-liars")
-    scenario = with_behaviours(scenario, lambda _drawn: _behaviours(chance))
-    if not byzantine_offices(scenario) or not chance.happens(3, 4):
+    """Give the Byzantine offices behaviours that work with any protocol.
+
+    In three schedules of four, one-way partitions replace the random faults before `storm_us`.
+    """
+    rng = RandomStream(scenario.seed, "fuzz:own-liars")
+    scenario = with_behaviours(scenario, lambda _old_behaviours: _draw_behaviours(rng))
+    if not byzantine_offices(scenario) or not rng.happens(3, 4):
         return scenario
-    kept = [one for one in scenario.faults if one.kind == "byzantine" or (one.from_us or 0) >= storm_us]
-    return replace(scenario, faults=(*_unheard(scenario, chance, targets, storm_us), *kept))
+
+    remaining_faults = [
+        old_fault
+        for old_fault in scenario.faults
+        if old_fault.kind == "byzantine" or (old_fault.from_us or 0) >= storm_us
+    ]
+    return replace(scenario, faults=(*_draw_one_way_partitions(scenario, rng, targets, storm_us), *remaining_faults))
 
 
 def with_behaviours(scenario: Scenario, change: Callable[[tuple[str, ...]], tuple[str, ...]]) -> Scenario:
-    """Change the behaviours of each liar."""
-    faults = (
-        replace(one, what=replace(one.what, behaviours=change(one.what.behaviours)))
-        if isinstance(one.what, Byzantine)
-        else one
-        for one in scenario.faults
-    )
+    """Apply `change` to the behaviours of each Byzantine office."""
+    faults = []
+    for old_fault in scenario.faults:
+        if isinstance(old_fault.what, Byzantine):
+            details = replace(old_fault.what, behaviours=change(old_fault.what.behaviours))
+            faults.append(replace(old_fault, what=details))
+        else:
+            faults.append(old_fault)
     return replace(scenario, faults=tuple(faults))
 
 
-def _behaviours(chance: RandomStream) -> tuple[str, ...]:
-    chosen = [name for name in BY_TYPE if chance.happens(_OFTEN.get(name, 3), 8)]
-    if not chosen or chance.happens(1, 4):
-        chosen.append(chance.choose(_OLDER))
-    return tuple(chosen)
+def _draw_behaviours(rng: RandomStream) -> tuple[str, ...]:
+    behaviours = [name for name in BY_TYPE if rng.happens(_BEHAVIOUR_ODDS.get(name, 3), 8)]
+    if not behaviours or rng.happens(1, 4):
+        behaviours.append(rng.choose(_GENERIC_BEHAVIOURS))
+    return tuple(behaviours)
 
 
-def _unheard(scenario: Scenario, chance: RandomStream, targets: FaultTargets, until_us: Micros) -> list[Fault]:
-    """Periods in which the offices that are heard are just a quorum. In some schedules these also restart.
+def _draw_one_way_partitions(
+    scenario: Scenario, rng: RandomStream, targets: FaultTargets, until_us: Micros
+) -> list[Fault]:
+    """Draw periods in which the messages of only a bare quorum arrive. In some schedules these offices also restart.
 
-    In some, the liars still hear everybody. Among five or more, some periods have two halves instead, and only a
-    liar reaches both.
+    In some, the Byzantine offices still hear everybody. Among five or more offices, some periods have two halves
+    instead, and only a Byzantine office reaches both.
     """
-    liars, timeout_us = byzantine_offices(scenario), targets.pace.timeout_us
-    honest = [office for office in targets.offices if office not in liars]
-    spare = len(targets.offices) - MODELS[scenario.consensus.model].quorum(len(targets.offices))
-    restarts = chance.happens(1, 3)
-    overhears = RandomStream(scenario.seed, "fuzz:own-liars:overhears").happens(1, 4)
+    byzantine = byzantine_offices(scenario)
+    timeout_us = targets.pace.timeout_us
+    honest = [office for office in targets.offices if office not in byzantine]
+    spare_count = len(targets.offices) - MODELS[scenario.consensus.model].quorum(len(targets.offices))
+    unheard_count = min(max(1, spare_count), len(honest))
+    has_restarts = rng.happens(1, 3)
+    byzantine_hear_all = RandomStream(scenario.seed, "fuzz:own-liars:overhears").happens(1, 4)
+
     faults: list[Fault] = []
-    begins = chance.below(timeout_us)
-    while (lasts := min(chance.between(2 * timeout_us, 4 * timeout_us), until_us - begins)) > timeout_us:
-        unheard = tuple(sorted(chance.sample(honest, min(max(1, spare), len(honest)))))
-        cut = Partition(unheard=unheard, deaf=tuple(one for one in honest if one not in unheard) * overhears)
-        cut = Partition(bridge=(min(liars),)) if len(honest) > 3 and chance.happens(1, 4) else cut
-        faults.append(fault(f"unheard-{len(faults)}", "partition", cut, begins, lasts))
-        heard = tuple(office for office in chance.choose((honest, list(targets.offices))) if office not in unheard)
-        for at_us in range(begins, begins + lasts - timeout_us, timeout_us) if restarts else ():
-            stops_us = at_us + chance.below(timeout_us * 3 // 4)
-            faults.append(fault(f"restart-{len(faults)}", "crash", Crash(heard), stops_us, timeout_us // 20))
-        begins += lasts + timeout_us // 4
-    return faults
+    start_us = rng.below(timeout_us)
+    while True:
+        duration_us = min(rng.between(2 * timeout_us, 4 * timeout_us), until_us - start_us)
+        if duration_us <= timeout_us:
+            return faults
+
+        unheard = tuple(sorted(rng.sample(honest, unheard_count)))
+        if len(honest) > 3 and rng.happens(1, 4):
+            partition = Partition(bridge=(min(byzantine),))
+        elif byzantine_hear_all:
+            partition = Partition(unheard=unheard, deaf=tuple(office for office in honest if office not in unheard))
+        else:
+            partition = Partition(unheard=unheard)
+        faults.append(fault(f"unheard-{len(faults)}", "partition", partition, start_us, duration_us))
+
+        restart_candidates = rng.choose((honest, list(targets.offices)))
+        if has_restarts:
+            restarting = tuple(office for office in restart_candidates if office not in unheard)
+            for at_us in range(start_us, start_us + duration_us - timeout_us, timeout_us):
+                crash_us = at_us + rng.below(timeout_us * 3 // 4)
+                faults.append(fault(f"restart-{len(faults)}", "crash", Crash(restarting), crash_us, timeout_us // 20))
+        start_us += duration_us + timeout_us // 4

@@ -1,22 +1,25 @@
-"""Liveness bounds: how long a healed core may take to decide again, derived from its schedule.
+"""Derive the liveness bounds of a fuzzing schedule: how long the healed offices may take to decide again.
 
-The unit is the leader timeout. A filing made at the healing is final in the whole core after at most the sum of:
+After the random faults (the storm), a quorum of offices (the core) is healed while the others stay faulty. The unit is
+the leader timeout. A filing made at the healing is final in the whole core after at most the sum of:
 
 1. **Restarts.** Where disks may lose data, a restarted office waits for enough peers to confirm its store. A faulty
    peer does not answer, and a restarting one answers only the second request (`STARTS_US`).
-2. **Leader changes.** `WAITS` timeouts. After the storm, backoff is at its cap of 8, and up to two faulty offices may
-   lead first: 3 waits of 8, and one to detect the silent leader. Raft has no backoff, but a leader on a slow link hands
-   over after 3 timeouts, its last message arrives up to 16 later, and an election takes 2. Tendermint's timeouts grow
-   by 3/4 per round without a cap: to 8 in a storm of 4 s, or 15 if successive heights fail (`WAITS_WITHOUT_CAP`).
+2. **Leader changes.** These take `WAITS`. After the storm, backoff is at its cap of 8, and up to
+   two faulty offices may lead first: 3 waits of 8, and one to detect the silent leader. Raft has no backoff, but a
+   leader on a slow link hands over after 3 timeouts, its last message arrives up to 16 later, and an election takes 2.
+   Tendermint's timeouts grow by 3/4 per round without a cap: to 8 in a storm of 4 s, or 15 if successive heights fail
+   (`WAITS_WITHOUT_CAP`).
 3. **Backlog.** All earlier entries may still be pending, and blocks may hold only one. Each block costs the block
-   interval and some message delays (`_DELAYS`). With rotating leaders, the turns of faulty offices keep failing
-   (`_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at a time
-   (`_old_blocks_us`).
+   interval and some message delays (`_DELAYS_PER_BLOCK`). With rotating leaders, the turns of faulty offices keep
+   failing (`_compute_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at
+   a time (`_compute_catch_up_us`).
 
 A Raft leader outside the core keeps leading over lossy links as long as a majority hears it. Retransmissions then
-replace the leader change: each takes at most 2 timeouts, and `_repeats` bounds their number. The longer time counts.
+replace the leader change: each takes at most 2 timeouts, and `_count_resend_timeouts` bounds their number.
+The longer time counts.
 
-Later filings meet no backlog. They get `GOES_ON` timeouts, in case a slow leader is replaced only then.
+Later filings meet no backlog. They get `GOES_ON`, in case a slow leader is replaced only then.
 
 Most schedules need two timeouts. A stuck protocol exceeds any bound, as the planted bugs of `tests/mutants` show.
 """
@@ -46,91 +49,93 @@ GOES_ON: Final = 15
 AGREE_US: Final[Micros] = 8 * SECOND
 """Time for the final agreement, excluding catch-up. Offices retransmit pending entries only every 2 s."""
 
-_DELAYS: Final[Mapping[str, int]] = {
+_DELAYS_PER_BLOCK: Final[Mapping[str, int]] = {
     "raft": 2, "pbft": 4, "hotstuff": 2, "tendermint": 4, "authority": 2, "hub": 1,
 }  # fmt: skip
 """Message delays from one block to the next where windows are as small as they can be. Raft: an entry and its answer.
 PBFT: three phases, and the checkpoint that moves the window. HotStuff: a proposal and its votes. Tendermint: three
 phases, and the last vote on its way to the next proposer. Authority: a turn with entries and one without."""
 
-_SELDOM: Final = Fraction(1, 10_000)
+_ACCEPTED_RISK: Final = Fraction(1, 10_000)
 """The accepted probability that a lossy leader needs more retransmissions than the bound allows."""
 
 
-def settles_us(scenario: Scenario, pace: Pace, broken: Collection[FaultDetails]) -> Micros:
-    """The bound for a filing right after the healing. `broken` holds the faults of offices outside the core."""
+def settles_us(scenario: Scenario, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+    """Compute the bound for a filing right after the healing. `outages` are the faults of offices outside the core."""
     settings = scenario.consensus.settings
-    waits = WAITS_WITHOUT_CAP if isinstance(settings, TendermintSettings) else WAITS
-    starts_us = STARTS_US if is_needed(scenario) else 0
-    leads_us = max(waits, _repeats(settings, broken)) * pace.timeout_us
-    return starts_us + leads_us + _queue_us(scenario, pace, len(broken))
+    timeout_count = WAITS_WITHOUT_CAP if isinstance(settings, TendermintSettings) else WAITS
+    restart_us = STARTS_US if is_needed(scenario) else 0
+    leader_change_us = max(timeout_count, _count_resend_timeouts(settings, outages)) * pace.timeout_us
+    return restart_us + leader_change_us + _compute_backlog_us(scenario, pace, len(outages))
 
 
-def goes_on_us(settings: Settings, pace: Pace, broken: Collection[FaultDetails]) -> Micros:
-    """The bound for later filings."""
-    return max(GOES_ON, _repeats(settings, broken)) * pace.timeout_us
+def goes_on_us(settings: Settings, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+    """Compute the bound for later filings, which meet no backlog."""
+    return max(GOES_ON, _count_resend_timeouts(settings, outages)) * pace.timeout_us
 
 
 def agrees_us(scenario: Scenario, pace: Pace) -> Micros:
-    """The bound for all offices to reach one ledger after all are healed, including catch-up."""
-    return AGREE_US + _old_blocks_us(scenario, pace)
+    """Compute the bound for all offices to reach one ledger after all are healed, including catch-up."""
+    return AGREE_US + _compute_catch_up_us(scenario, pace)
 
 
-def _repeats(settings: Settings, broken: Collection[FaultDetails]) -> int:
-    """Timeouts until a message, resent every second timeout, has very likely passed a Raft leader's worst link.
+def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]) -> int:
+    """Count the timeouts until a message, resent every second one, has very likely passed a Raft leader's worst link.
 
     A leader that loses more than half of its messages is soon replaced.
     """
-    losses = [what.share for what in broken if isinstance(what, MessageFault)]
-    if not losses or not isinstance(settings, RaftSettings):
+    loss_rates = [details.share for details in outages if isinstance(details, MessageFault)]
+    if not loss_rates or not isinstance(settings, RaftSettings):
         return 0
-    worst, times = min(Fraction(1, 2), max(losses)), 1
-    while worst**times > _SELDOM:
-        times += 1
-    return 2 * times
+
+    worst_loss_rate = min(Fraction(1, 2), max(loss_rates))
+    attempts = 1
+    while worst_loss_rate**attempts > _ACCEPTED_RISK:
+        attempts += 1
+    return 2 * attempts
 
 
-def _queue_us(scenario: Scenario, pace: Pace, broken: int) -> Micros:
-    """Time to decide all entries submitted before the healing, if all are still pending."""
-    blocks = -(-_submitted(scenario) // pace.block_size)
-    each_us = pace.block_interval_us + _DELAYS.get(scenario.consensus.model, max(_DELAYS.values())) * _jittered_us(pace)
+def _compute_backlog_us(scenario: Scenario, pace: Pace, faulty_count: int) -> Micros:
+    """Compute the time to decide all entries submitted before the healing, if all are still pending."""
+    block_count = -(-_count_entries(scenario) // pace.block_size)
+    delays_per_block = _DELAYS_PER_BLOCK.get(scenario.consensus.model, max(_DELAYS_PER_BLOCK.values()))
+    block_us = pace.block_interval_us + delays_per_block * _compute_max_delay_us(pace)
     # There may be fewer members than offices, but the healthy ones are always a majority.
-    working = max(len(scenario.consensus.members) - broken, broken + 1)
-    return (
-        _old_blocks_us(scenario, pace)
-        + blocks * each_us
-        + blocks * broken * _failed_turns_us(scenario.consensus.settings) // working
+    healthy_count = max(len(scenario.consensus.members) - faulty_count, faulty_count + 1)
+    failed_turns_us = (
+        block_count * faulty_count * _compute_failed_turns_us(scenario.consensus.settings) // healthy_count
     )
+    return _compute_catch_up_us(scenario, pace) + block_count * block_us + failed_turns_us
 
 
-def _submitted(scenario: Scenario) -> int:
-    """Upper bound on the entries from load and steps."""
+def _count_entries(scenario: Scenario) -> int:
+    """Return an upper bound on the number of entries from load and steps."""
     rate = sum((load.rate for load in scenario.load), Fraction(0))
-    filed = int(rate * scenario.duration_us / SECOND) + 1
-    asked = sum(
+    load_entries = int(rate * scenario.duration_us / SECOND) + 1
+    step_entries = sum(
         len(step.act.ballots) if isinstance(step.act, Vote) else 1
         for step in scenario.steps
         if not isinstance(step.act, Query)
     )
-    return filed + asked
+    return load_entries + step_entries
 
 
-def _jittered_us(pace: Pace) -> Micros:
-    """The longest delay of a healthy link."""
+def _compute_max_delay_us(pace: Pace) -> Micros:
+    """Return the longest delay of a healthy link, including jitter."""
     return pace.delay_us * 8 // 5
 
 
-def _old_blocks_us(scenario: Scenario, pace: Pace) -> Micros:
-    """Until every follower has all blocks from before the healing, each perhaps with a single entry."""
+def _compute_catch_up_us(scenario: Scenario, pace: Pace) -> Micros:
+    """Compute the time until every follower has all blocks from before the healing, each perhaps with one entry."""
     settings = scenario.consensus.settings
     if not isinstance(settings, RaftSettings) or settings.max_append_bytes > 1:
         return 0
-    one_after_another = -(-(len(scenario.offices) - 1) // settings.max_ledger_readers)
-    return _submitted(scenario) * _DELAYS["raft"] * _jittered_us(pace) * one_after_another
+    follower_batches = -(-(len(scenario.offices) - 1) // settings.max_ledger_readers)
+    return _count_entries(scenario) * _DELAYS_PER_BLOCK["raft"] * _compute_max_delay_us(pace) * follower_batches
 
 
-def _failed_turns_us(settings: Settings) -> Micros:
-    """What one broken office costs in a round of turns, for every block of that round."""
+def _compute_failed_turns_us(settings: Settings) -> Micros:
+    """Compute the time that one faulty office costs in a round of leader turns, for every block of that round."""
     match settings:
         case TendermintSettings():
             return settings.propose_timeout_us + 2 * settings.vote_timeout_us

@@ -1,4 +1,4 @@
-"""Random protocol settings, in proportion to the message delay.
+"""Draw random protocol settings for the fuzzer, in proportion to the message delay.
 
 All times derive from the leader timeout. It is a few message delays, so that many failures fit into a few simulated
 seconds. Some schedules also have tiny limits (one entry per block or message, a checkpoint every other block), which
@@ -39,100 +39,102 @@ class Pace(Struct, frozen=True):
     tiny: bool
 
 
-def pace(chance: RandomStream) -> Pace:
+def pace(rng: RandomStream) -> Pace:
     """Draw a delay of 2 to 30 ms, and a leader timeout of 6 to 15 delays but at least 100 ms."""
-    delay_us = chance.between(2, 30) * MILLISECOND
-    timeout_us = max(100 * MILLISECOND, delay_us * chance.between(6, 15))
-    interval_us = chance.choose((0, 0, 10, timeout_us // 4000)) * MILLISECOND
+    delay_us = rng.between(2, 30) * MILLISECOND
+    timeout_us = max(100 * MILLISECOND, delay_us * rng.between(6, 15))
+    interval_us = rng.choose((0, 0, 10, timeout_us // 4000)) * MILLISECOND
     return Pace(
         delay_us=delay_us,
         timeout_us=timeout_us,
         block_interval_us=interval_us,
-        block_size=chance.choose((1, 3, 500)) if interval_us <= 10 * MILLISECOND else 500,
-        tiny=chance.happens(1, 3),
+        block_size=rng.choose((1, 3, 500)) if interval_us <= 10 * MILLISECOND else 500,
+        tiny=rng.happens(1, 3),
     )
 
 
-def own_pace(model: str, drawn: Pace) -> Pace:
-    """A protocol that is not built in keeps its own timeout. It may tick once in each block interval."""
-    if model in _TUNED:
-        return drawn
-    timeout_us = max(drawn.timeout_us, MODELS[model].message_table.leader_timeout_us(None))
+def own_pace(model: str, drawn_pace: Pace) -> Pace:
+    """Slow the pace down to the timeout of a protocol that is not built in, which may tick once per block interval."""
+    if model in _SETTINGS_GENERATORS:
+        return drawn_pace
+    timeout_us = max(drawn_pace.timeout_us, MODELS[model].message_table.leader_timeout_us(None))
     return structs.replace(
-        drawn, timeout_us=timeout_us, block_interval_us=max(drawn.block_interval_us, timeout_us // 10)
+        drawn_pace, timeout_us=timeout_us, block_interval_us=max(drawn_pace.block_interval_us, timeout_us // 10)
     )
 
 
-def settings(model: ModelName, pace: Pace, chance: RandomStream) -> Settings:
-    """The settings of this protocol at this pace."""
-    if model not in _TUNED:
-        own: Settings = MODELS[model].settings(block_interval_us=pace.block_interval_us, block_size=pace.block_size)
-        return own
-    return _TUNED[model](pace, chance)
+def settings(model: ModelName, pace: Pace, rng: RandomStream) -> Settings:
+    """Draw the settings of this protocol at this pace. One that is not built in gets only block interval and size."""
+    if model not in _SETTINGS_GENERATORS:
+        plugin_settings: Settings = MODELS[model].settings(
+            block_interval_us=pace.block_interval_us, block_size=pace.block_size
+        )
+        return plugin_settings
+    return _SETTINGS_GENERATORS[model](pace, rng)
 
 
-def with_other_guards(settings: Settings, chance: RandomStream) -> Settings:
+def with_other_guards(settings: Settings, rng: RandomStream) -> Settings:
     """Sometimes switch off Raft's guards against disruptive offices, as users may.
 
     Forks and stale reads stay forbidden. A permanently faulty office could then block all others, so this is only for
     schedules without one.
     """
-    if not isinstance(settings, RaftSettings) or chance.happens(2, 3):
+    if not isinstance(settings, RaftSettings) or rng.happens(2, 3):
         return settings
-    return replace(settings, pre_vote=chance.happens(1, 2), check_quorum=chance.happens(1, 4))
+    return replace(settings, pre_vote=rng.happens(1, 2), check_quorum=rng.happens(1, 4))
 
 
-def may_be_away(settings: Settings, model: ModelName, members: int) -> int:
-    """How many of so many members may stay broken for ever while the others go on."""
-    tolerated = MODELS[model].tolerated(members)
+def may_be_away(settings: Settings, model: ModelName, member_count: int) -> int:
+    """Count the members that may stay faulty for ever while the others go on."""
+    tolerated = MODELS[model].tolerated(member_count)
     if isinstance(settings, AuthoritySettings):
-        return min(tolerated, members - in_a_row(members, settings.spacing))
+        return min(tolerated, member_count - in_a_row(member_count, settings.spacing))
     return tolerated
 
 
-def _raft(pace: Pace, chance: RandomStream) -> RaftSettings:
+def _draw_raft_settings(pace: Pace, rng: RandomStream) -> RaftSettings:
     # With one entry per message, a new leader's own entry arrives after those of earlier terms.
     return RaftSettings(
         heartbeat_us=pace.timeout_us // 2,
         election_timeout_us=(pace.timeout_us, 2 * pace.timeout_us),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        max_append_bytes=1 if pace.tiny else chance.choose((2_000, 196_608)),
-        max_in_flight_entries=chance.choose((1, 4, 256)) if pace.tiny else 256,
-        kept_entries=chance.choose((0, 1, 5)) if pace.tiny else 1_000,
+        max_append_bytes=1 if pace.tiny else rng.choose((2_000, 196_608)),
+        max_in_flight_entries=rng.choose((1, 4, 256)) if pace.tiny else 256,
+        kept_entries=rng.choose((0, 1, 5)) if pace.tiny else 1_000,
     )
 
 
-def _pbft(pace: Pace, chance: RandomStream) -> PbftSettings:
+def _draw_pbft_settings(pace: Pace, rng: RandomStream) -> PbftSettings:
     return PbftSettings(
         view_change_timeout_us=pace.timeout_us,
         view_change_timeout_cap_us=8 * pace.timeout_us,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         # Membership changes take effect at a checkpoint, so checkpoints must be frequent.
-        checkpoint_interval=chance.choose((1, 2, 4)) if pace.tiny else 8,
+        checkpoint_interval=rng.choose((1, 2, 4)) if pace.tiny else 8,
         status_interval_us=4 * pace.timeout_us,
-        rotate_after=chance.choose((None, None, 1, 5)),
+        rotate_after=rng.choose((None, None, 1, 5)),
     )
 
 
-def _hotstuff(pace: Pace, chance: RandomStream) -> HotStuffSettings:
+def _draw_hotstuff_settings(pace: Pace, rng: RandomStream) -> HotStuffSettings:
     return HotStuffSettings(
-        variant=chance.choose(("three-chain", "two-chain")),
+        variant=rng.choose(("three-chain", "two-chain")),
         pacemaker_timeout_us=pace.timeout_us,
         pacemaker_timeout_cap_us=8 * pace.timeout_us,
-        leader_window=4 if pace.tiny else chance.choose((5, 12, 60)),
+        leader_window=4 if pace.tiny else rng.choose((5, 12, 60)),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         status_interval_us=4 * pace.timeout_us,
     )
 
 
-def _tendermint(pace: Pace, chance: RandomStream) -> TendermintSettings:
-    # Short waits make rounds fail that only were slow, long ones let a lost vote stop a height for longer.
+def _draw_tendermint_settings(pace: Pace, rng: RandomStream) -> TendermintSettings:
+    # Short timeouts fail rounds that were merely slow. Long ones let a lost vote stall a height for longer.
     return TendermintSettings(
-        propose_timeout_us=pace.timeout_us // chance.choose((1, 1, 4)),
-        vote_timeout_us=pace.timeout_us // chance.choose((2, 4, 8)),
+        propose_timeout_us=pace.timeout_us // rng.choose((1, 1, 4)),
+        vote_timeout_us=pace.timeout_us // rng.choose((2, 4, 8)),
         timeout_step_us=pace.timeout_us // 4,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
@@ -140,9 +142,9 @@ def _tendermint(pace: Pace, chance: RandomStream) -> TendermintSettings:
     )
 
 
-def _authority(pace: Pace, chance: RandomStream) -> AuthoritySettings:
+def _draw_authority_settings(pace: Pace, rng: RandomStream) -> AuthoritySettings:
     return AuthoritySettings(
-        spacing=chance.choose((Fraction(0), Fraction(3, 10), Fraction(1, 2), Fraction(1))),
+        spacing=rng.choose((Fraction(0), Fraction(3, 10), Fraction(1, 2), Fraction(1))),
         turn_timeout_us=pace.timeout_us,
         turn_timeout_cap_us=8 * pace.timeout_us,
         block_interval_us=pace.block_interval_us,
@@ -151,18 +153,18 @@ def _authority(pace: Pace, chance: RandomStream) -> AuthoritySettings:
     )
 
 
-def _hub(pace: Pace, _chance: RandomStream) -> HubSettings:
+def _build_hub_settings(pace: Pace, _rng: RandomStream) -> HubSettings:
     return HubSettings(
         block_interval_us=pace.block_interval_us, block_size=pace.block_size, reminder_us=pace.timeout_us
     )
 
 
-_TUNED: Final[Mapping[ModelName, Callable[[Pace, RandomStream], Settings]]] = {
-    "raft": _raft,
-    "pbft": _pbft,
-    "hotstuff": _hotstuff,
-    "tendermint": _tendermint,
-    "authority": _authority,
-    "hub": _hub,
+_SETTINGS_GENERATORS: Final[Mapping[ModelName, Callable[[Pace, RandomStream], Settings]]] = {
+    "raft": _draw_raft_settings,
+    "pbft": _draw_pbft_settings,
+    "hotstuff": _draw_hotstuff_settings,
+    "tendermint": _draw_tendermint_settings,
+    "authority": _draw_authority_settings,
+    "hub": _build_hub_settings,
 }
-"""Each protocol's own settings, drawn."""
+"""The function that draws the settings of each built-in protocol."""
