@@ -1,6 +1,8 @@
-"""The quick search of the law: the second reading judges a story that the registers execute alone.
+"""Fuzz the legal rules quickly, without a network or consensus.
 
-It sees the events that a run of the same scenario gives it, except those of certificates and of deposited texts.
+The registers alone execute a story, which is a random series of legal acts. The checkers of `second_reading` judge the
+outcome. They see the events that a full run of the scenario gives them, except those of certificates and of deposited
+texts.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -30,48 +32,60 @@ LAW: Final = "law"
 
 
 def second_reading(scenario: Scenario) -> tuple[OneOwner | LifeCycleRespected | DueDates | RegisterRules, ...]:
-    """Its guarantees. Show each event to every one that watches its type, `close` them, and read their `tally`."""
+    """Build the checkers that judge a story.
+
+    Show each event to every checker that watches its type, then `close` them and read their `tally`.
+    """
     profiles = {office.code: office.legal for office in scenario.offices}
-    dates = DueDates(profiles, latest_start(scenario), courts=scenario.courts)
-    readers = (OneOwner(), LifeCycleRespected(profiles), dates, RegisterRules(scenario))
-    share_tracker(readers)
-    return readers
+    due_dates = DueDates(profiles, latest_start(scenario), courts=scenario.courts)
+    checkers = (OneOwner(), LifeCycleRespected(profiles), due_dates, RegisterRules(scenario))
+    share_tracker(checkers)
+    return checkers
 
 
 def events_of(scenario: Scenario) -> Iterator[Event]:
-    """The entries of a story, and what the offices show at its end."""
-    offices = [one.code for one in scenario.offices]
-    alone = RegistersAlone(scenario, offices)
+    """Execute a story, and yield the trace events of its entries and of the offices' final state."""
+    offices = [office.code for office in scenario.offices]
+    executor = RegistersAlone(scenario, offices)
     for step in scenario.steps:
-        alone.take(step)
-    registers, first, last = alone.registers, offices[0], Height(len(alone.executed))
-    for height, (entry, receipt) in enumerate(alone.executed, 1):
+        executor.take(step)
+
+    registers = executor.registers
+    first_office = offices[0]
+    last_height = Height(len(executor.executed))
+    for height, (entry, receipt) in enumerate(executor.executed, 1):
         yield executed(receipt.signer, Height(height), 0, entry, receipt)
-        yield BlockCommitted(first, Height(height), entry.name, "", "", "", first, (entry.name,), 0, ())
-    yield CalendarJumped("", alone.today.isoformat())
-    yield from (LedgerShown(office, True, last, "", registers.root.hex()) for office in offices)
+        yield BlockCommitted(first_office, Height(height), entry.name, "", "", "", first_office, (entry.name,), 0, ())
+
+    yield CalendarJumped("", executor.today.isoformat())
+    yield from (LedgerShown(office, True, last_height, "", registers.root.hex()) for office in offices)
     rights = sorted(step.act.right for step in scenario.steps if isinstance(step.act, Register))
-    for view in filter(None, (registers.view(right, alone.today) for right in rights)):
-        yield from right_shown(first, view)
+    for right in rights:
+        if view := registers.view(right, executor.today):
+            yield from right_shown(first_office, view)
     for office in offices:
-        yield from own_register_shown(office, registers, rights, alone.today)
-    yield from (deposit_shown(first, one) for one in registers.deposits.values())
+        yield from own_register_shown(office, registers, rights, executor.today)
+    yield from (deposit_shown(first_office, deposit) for deposit in registers.deposits.values())
 
 
 def smallest(scenario: Scenario, still_fails: Callable[[Scenario], bool]) -> Scenario:
-    """The story without the steps that its failure does not need. Halves are tried first, single steps last."""
-    size = len(scenario.steps)
-    while size := size // 2:
-        for start in reversed(range(0, len(scenario.steps), size)):
-            kept = _in_a_row((*scenario.steps[:start], *scenario.steps[start + size :]))
-            shorter, _ = parse(dump_resolved_yaml(replace(scenario, steps=kept)), scenario.name)
-            if shorter is not None and still_fails(shorter):
-                scenario = shorter
+    """Remove the steps that a story's failure does not need. Halves are tried first, single steps last."""
+    chunk_size = len(scenario.steps)
+    while chunk_size := chunk_size // 2:
+        for start in reversed(range(0, len(scenario.steps), chunk_size)):
+            remaining_steps = _chain_steps((*scenario.steps[:start], *scenario.steps[start + chunk_size :]))
+            candidate, _ = parse(dump_resolved_yaml(replace(scenario, steps=remaining_steps)), scenario.name)
+            if candidate is not None and still_fails(candidate):
+                scenario = candidate
     return scenario
 
 
-def _in_a_row(steps: Sequence[Step]) -> tuple[Step, ...]:
-    return tuple(
-        structs.replace(step, at_us=None if place else 0, after=steps[place - 1].id if place else None, say="")
-        for place, step in enumerate(steps)
-    )
+def _chain_steps(steps: Sequence[Step]) -> tuple[Step, ...]:
+    """Start the first step at once and let each other wait for the one before. Drop their captions."""
+    chained_steps: list[Step] = []
+    for step in steps:
+        if chained_steps:
+            chained_steps.append(structs.replace(step, at_us=None, after=chained_steps[-1].id, say=""))
+        else:
+            chained_steps.append(structs.replace(step, at_us=0, after=None, say=""))
+    return tuple(chained_steps)

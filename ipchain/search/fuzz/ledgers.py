@@ -1,11 +1,12 @@
-"""Random schedules on two or three ledgers: any models and proofs, halts at every moment of a crossing, bad relayers.
+"""Draw fuzzing schedules on two or three linked ledgers, with any consensus models and kinds of proof.
 
-Two schedules in three also have one of the `_OCCASIONS`: a lie within what the link bears, or a motion about the link.
-In one of three a packet overtakes another, and one of three has a value chain: fees, royalties and deposits.
-Some without an occasion have decisions that one ledger follows.
+Offices halt at every stage of a crossing between ledgers, and relayers misbehave. Two schedules in three also have one
+of the `_OCCASIONS`: an attack within the link's fault bound, or a motion about the link. Some of the others have
+decisions of one ledger that another follows. In one schedule of three a packet overtakes another, and one of three has
+a value chain: fees, royalties and deposits.
+
 The faults end early, and the run goes on for longer than `nothing-lost-between` allows a packet to wait.
-
-Not here: the steps (`ledger_acts`).
+`ledger_acts` draws the steps.
 """
 
 from collections.abc import Callable
@@ -36,147 +37,181 @@ from ipchain.trace import FaultBegan
 LEDGERS: Final = "ledgers"
 """The target of `ipchain fuzz` that draws these schedules."""
 
-_NAME: Final = "drawn-ledgers-"
-_ACTING: Final = {"west": ("EM", "GB"), "east": ("JP", "KR"), "north": ("AU", "US")}
-_INVENTED: Final = {"west": ("QM", "QN", "QO"), "east": ("QP", "QR", "QS"), "north": ("QT", "QU", "QV")}
-"""Only these lie or are expelled."""
+_NAME_PREFIX: Final = "drawn-ledgers-"
+_ACTING_OFFICES: Final = {"west": ("EM", "GB"), "east": ("JP", "KR"), "north": ("AU", "US")}
+_INVENTED_OFFICES: Final = {"west": ("QM", "QN", "QO"), "east": ("QP", "QR", "QS"), "north": ("QT", "QU", "QV")}
+"""Only these offices are Byzantine or are expelled."""
 _PAIRS: Final = (("west", "east"), ("east", "north"), ("west", "north"))
 """One link joins two ledgers, two make a row and three a circle. The first is the `bridge`."""
 
 
 def drawn_ledgers(seed: int, law: str = EDITION_2027) -> Scenario:
-    """The schedule of this seed. Its ledgers have this law, or an older one and perhaps a vote on this one."""
-    chance = RandomStream(seed, "fuzz:ledgers")
-    schedule = _Schedule(chance, law)
+    """Draw the schedule of this seed. Its ledgers have this law, or an older one and perhaps a vote on this one."""
+    rng = RandomStream(seed, "fuzz:ledgers")
+    schedule = _ScheduleBuilder(rng, law)
     if schedule.shares_records and RandomStream(seed, "fuzz:ledgers:value-chain").happens(1, 3):
-        schedule.with_value_chain()
-    if chance.happens(2, 3):
-        chance.choose(_OCCASIONS if schedule.shares_records else _OCCASIONS[:_OF_ANY_EDITION])(schedule)
-    elif schedule.shares_records and (following := RandomStream(seed, "fuzz:ledgers:following")).happens(1, 3):
-        _followed_decisions(schedule, following)
-    overtaking = RandomStream(seed, "fuzz:ledgers:overtaking")
-    if overtaking.happens(1, 3):
-        (_stale_news if len(schedule.pairs) == len(_PAIRS) else _early_return)(schedule, overtaking)
-    reform = RandomStream(seed, "fuzz:ledgers:reform")
-    for ledger in schedule.seats if not schedule.shares_records and reform.happens(3, 4) else ():
-        if reform.happens(5, 6):
-            schedule.motion(ledger, reform.between(2, 12), f"upgrade, version: law {law}")
-    name = f"{_NAME}{seed}"
-    scenario = load_text(ScenarioText(name, name, schedule.text(seed).encode(), ((HOLDINGS_FILE, HOLDINGS),)))
-    troubles = (_trouble(chance, scenario, schedule.story.crossings, number) for number in range(chance.below(4)))
-    return replace(scenario, faults=(*scenario.faults, *troubles), budget=Budget())
+        schedule.add_value_chain()
+
+    if rng.happens(2, 3):
+        occasions = _OCCASIONS if schedule.shares_records else _OCCASIONS[:_OCCASIONS_IN_ANY_EDITION]
+        add_occasion = rng.choose(occasions)
+        add_occasion(schedule)
+    elif schedule.shares_records:
+        following_rng = RandomStream(seed, "fuzz:ledgers:following")
+        if following_rng.happens(1, 3):
+            _add_followed_decisions(schedule, following_rng)
+
+    overtaking_rng = RandomStream(seed, "fuzz:ledgers:overtaking")
+    if overtaking_rng.happens(1, 3):
+        is_circle = len(schedule.pairs) == len(_PAIRS)
+        add_overtaking = _add_stale_updates if is_circle else _add_early_return
+        add_overtaking(schedule, overtaking_rng)
+
+    reform_rng = RandomStream(seed, "fuzz:ledgers:reform")
+    if not schedule.shares_records and reform_rng.happens(3, 4):
+        for ledger in schedule.seats:
+            if reform_rng.happens(5, 6):
+                schedule.add_motion(ledger, reform_rng.between(2, 12), f"upgrade, version: law {law}")
+
+    name = f"{_NAME_PREFIX}{seed}"
+    scenario = load_text(ScenarioText(name, name, schedule.build_text(seed).encode(), ((HOLDINGS_FILE, HOLDINGS),)))
+    relay_faults = [
+        _draw_timed_relay_fault(rng, scenario, schedule.story.crossings, number) for number in range(rng.below(4))
+    ]
+    return replace(scenario, faults=(*scenario.faults, *relay_faults), budget=Budget())
 
 
 def has_known_hole(result: Result) -> bool:
-    """True for a drawn schedule in which a hash lock doubled a title after a fault had begun."""
-    first_fault = next((at for at, _ in result.trace.only(FaultBegan)), result.ended_at_us)
-    return result.scenario.name.startswith(_NAME) and any(
-        one.finding is Finding.DOES_NOT_HOLD
-        and kind_of(one.observed) == ("one-title.lock",)
-        and first_fault < (one.first_bad_at or 0)
-        for one in result.verdicts
+    """Return whether this is a drawn schedule in which a hash lock duplicated a title after a fault had begun."""
+    first_fault_us = next((at_us for at_us, _ in result.trace.only(FaultBegan)), result.ended_at_us)
+    if not result.scenario.name.startswith(_NAME_PREFIX):
+        return False
+    return any(
+        verdict.finding is Finding.DOES_NOT_HOLD
+        and kind_of(verdict.observed) == ("one-title.lock",)
+        and first_fault_us < (verdict.first_bad_at or 0)
+        for verdict in result.verdicts
     )
 
 
-def _trouble(chance: RandomStream, scenario: Scenario, crossings: list[str], number: int) -> Fault:
-    """Relayers fail by the clock, or at a moment of a crossing. Later packets overtake those that slow ones hold."""
-    what = relay_trouble(chance, chance.choose(scenario.links))
-    lasts_us = chance.between(500, chance.choose((3_000, 20_000))) * MILLISECOND
-    fault = Fault(
-        f"{DRAWN}relay-{number}", "relay", what, chance.between(1, 20_000) * MILLISECOND, None, lasts_us, "", 0
-    )
-    if chance.happens(1, 2):
+def _draw_timed_relay_fault(rng: RandomStream, scenario: Scenario, crossings: list[str], number: int) -> Fault:
+    """Draw a fault of relayers that begins at a fixed time, or at a stage of a crossing.
+
+    Later packets overtake those that slow relayers hold.
+    """
+    details = relay_trouble(rng, rng.choose(scenario.links))
+    duration_us = rng.between(500, rng.choose((3_000, 20_000))) * MILLISECOND
+    start_us = rng.between(1, 20_000) * MILLISECOND
+    fault = Fault(f"{DRAWN}relay-{number}", "relay", details, start_us, None, duration_us, "", 0)
+    if rng.happens(1, 2):
         return fault
-    return structs.replace(fault, from_us=None, after=chance.choose(crossings), reaches=chance.choose(MOMENTS))
+    return structs.replace(fault, from_us=None, after=rng.choose(crossings), reaches=rng.choose(MOMENTS))
 
 
-class _Schedule:
-    """The parts of the file. An occasion concerns the `bridge`, and what `west` sends over it."""
+class _ScheduleBuilder:
+    """Collects the parts of a scenario file as pieces of YAML.
 
-    def __init__(self, chance: RandomStream, law: str) -> None:
-        self.chance = chance
-        self.shares_records = chance.happens(7, 8)
+    `seats` are the offices of each ledger, `first` says when the first right is filed, and `more` holds further
+    top-level lines. An occasion concerns the `bridge`, the link between `west` and `east`, and what `west` sends on it.
+    """
+
+    def __init__(self, rng: RandomStream, law: str) -> None:
+        self.rng = rng
+        self.shares_records = rng.happens(7, 8)
         self.law = law if self.shares_records else EDITION_2026
-        self.pairs = _PAIRS[: chance.choose((1, 1, 1, 2, 3))]
-        self.models = {name: chance.choose(tuple(MODELS)) for pair in self.pairs for name in pair}
-        self.seats = {name: self._seats(name) for name in self.models}
-        self.links = [self._link() for _ in self.pairs]
+        self.pairs = _PAIRS[: rng.choose((1, 1, 1, 2, 3))]
+        self.models = {name: rng.choose(tuple(MODELS)) for pair in self.pairs for name in pair}
+        self.seats = {name: self._list_members(name) for name in self.models}
+        self.links = [self._draw_link() for _ in self.pairs]
         self.bridge = self.links[0]
         self.steps: list[str] = []
         self.faults: list[str] = []
         self.more: list[str] = []
         self.notaries: dict[str, list[str]] = {}
         self.reviews: dict[str, int] = {}
-        self.first, self.must_move, self.has_value_chain = "at: 2 s", False, False
-        neighbours = {
-            name: [other for pair in self.pairs if name in pair for other in pair if other != name]
-            for name in self.models
-        }
-        acting = {name: _ACTING[name] for name in self.models}
+        self.first = "at: 2 s"
+        self.must_move = False
+        self.has_value_chain = False
+
+        neighbours: dict[str, list[str]] = {name: [] for name in self.models}
+        for ledger, neighbour in self.pairs:
+            neighbours[ledger].append(neighbour)
+            neighbours[neighbour].append(ledger)
+        acting_offices = {name: _ACTING_OFFICES[name] for name in self.models}
         restores = RESTORATION.is_in(self.law)
-        self.story = Story(chance, acting, neighbours, shares_records=self.shares_records, restores=restores)
+        self.story = Story(rng, acting_offices, neighbours, shares_records=self.shares_records, restores=restores)
         self.homes = dict.fromkeys(PARTIES, "EM")
-        if ENTITLEMENT.is_in(law) and chance.happens(1, 4):
+        if ENTITLEMENT.is_in(law) and rng.happens(1, 4):
             self.homes["ben"] = "AR"  # outside the Madrid and Hague systems
 
-    def _seats(self, name: str) -> list[str]:
-        return [*_ACTING[name], *_INVENTED[name][: 2 if MODELS[self.models[name]].trust == "may lie" else 1]]
+    def _list_members(self, ledger: str) -> list[str]:
+        invented_count = 2 if MODELS[self.models[ledger]].trust == "may lie" else 1
+        return [*_ACTING_OFFICES[ledger], *_INVENTED_OFFICES[ledger][:invented_count]]
 
-    def _link(self) -> dict[str, object]:
-        chance = self.chance
-        proof = chance.choose(("members", "members", "notaries", "hash-lock"))
+    def _draw_link(self) -> dict[str, object]:
+        rng = self.rng
+        proof = rng.choose(("members", "members", "notaries", "hash-lock"))
         keys: dict[str, object] = {
             "proof": proof,
-            "relayers": chance.between(1, 3),
-            "expires": f"{chance.choose((5, 8, 20, 120))} s",
+            "relayers": rng.between(1, 3),
+            "expires": f"{rng.choose((5, 8, 20, 120))} s",
         }
-        if self.shares_records and chance.happens(1, 8):
-            keys["shares"] = format_inline_list(chance.sample(SHARES, chance.between(1, len(SHARES) - 1)))
+        if self.shares_records and rng.happens(1, 8):
+            keys["shares"] = format_inline_list(rng.sample(SHARES, rng.between(1, len(SHARES) - 1)))
         return keys
 
-    def with_value_chain(self) -> None:
-        """Seat the offices that it needs."""
+    def add_value_chain(self) -> None:
+        """Enable the value chain, and add the offices that it needs."""
         self.has_value_chain = True
         for name, offices in FOR_VALUE_CHAINS.items():
             self.seats[name] += offices
 
-    def with_liar(self) -> str:
-        """Add a member and notary to `west` that may lie or leave: the link and the ledger do without it."""
-        if self.models["west"] == "hub":  # its one signer is all the trust there is
+    def add_spare_member(self) -> str:
+        """Add and return a member and notary of `west` that may be Byzantine or leave without harming the link."""
+        if self.models["west"] == "hub":  # a hub's ledger trusts a single signer
             self.models["west"] = "raft"
-        self.seats["west"].append(_INVENTED["west"][-1])
-        self.notaries["west"] = [*_ACTING["west"], _INVENTED["west"][-1]]
-        return _INVENTED["west"][-1]
+        office = _INVENTED_OFFICES["west"][-1]
+        self.seats["west"].append(office)
+        self.notaries["west"] = [*_ACTING_OFFICES["west"], office]
+        return office
 
-    def relayers(self, what: str, when: str = "") -> None:
-        """All relayers of the bridge misbehave; without `when`, from the start."""
-        when = when or f"at: 1 s, for: {self.chance.between(8, 25)} s"
-        self.faults.append(f"{when}, relay: {{link: bridge, what: {what}}}")
+    def add_relay_fault(self, misbehaviour: str, when: str = "") -> None:
+        """Let all relayers of the bridge misbehave; without `when`, from the start."""
+        when = when or f"at: 1 s, for: {self.rng.between(8, 25)} s"
+        self.faults.append(f"{when}, relay: {{link: bridge, what: {misbehaviour}}}")
 
-    def motion(self, ledger: str, at_s: int, what: str) -> None:
-        """All members of a ledger adopt it."""
-        name, ballots = f"motion-{len(self.steps)}", ", ".join(f"{office}: yes" for office in self.seats[ledger])
-        self.steps.append(f"id: {name}, at: {at_s} s, propose: {{at_office: {_ACTING[ledger][0]}, decision: {what}}}")
+    def add_motion(self, ledger: str, at_s: int, decision: str) -> None:
+        """Add a motion for which all members of the ledger vote."""
+        name = f"motion-{len(self.steps)}"
+        proposer = _ACTING_OFFICES[ledger][0]
+        ballots = ", ".join(f"{office}: yes" for office in self.seats[ledger])
+        self.steps.append(f"id: {name}, at: {at_s} s, propose: {{at_office: {proposer}, decision: {decision}}}")
         self.steps.append(f"vote: {{proposal: {name}, ballots: {{{ballots}}}}}")
 
-    def text(self, seed: int) -> str:
-        """Draw the story and the halts, and write the file."""
-        chance, story = self.chance, self.story
-        story.draw("EM", self.first, chance.choose(_ACTING["east"]), must_move=self.must_move)
-        if chance.happens(1, 4):
+    def build_text(self, seed: int) -> str:
+        """Draw the legal acts and the halts, and return the text of the scenario file."""
+        rng = self.rng
+        story = self.story
+        story.draw("EM", self.first, rng.choose(_ACTING_OFFICES["east"]), must_move=self.must_move)
+        if rng.happens(1, 4):
             story.draw("KR", "at: 3 s", "GB")
         if self.has_value_chain:
             story.draw_value_chain(shares_deposits=not any("shares" in link for link in self.links))
-        self.faults += (self._halt(number) for number in range(chance.below(3)))
+        self.faults += (self._draw_halt(number) for number in range(rng.below(3)))
         if story.has_holdings:
             self.more.append(f"holdings: {{EM: {HOLDINGS_FILE}}}")
-        offices = ", ".join(map(self._office, dict.fromkeys(chain.from_iterable(self.seats.values()))))
+
+        offices = ", ".join(map(self._format_office, dict.fromkeys(chain.from_iterable(self.seats.values()))))
         ledgers = (
             f"{name}: {{offices: {format_inline_list(self.seats[name])}, consensus: {self.models[name]}}}"
             for name in self.seats
         )
-        parties = (f"{one}: {{name: {one.capitalize()}, home: {home}}}" for one, home in self.homes.items())
-        lists = {"links": list(map(self._link_text, self.pairs, self.links)), "steps": self.steps + story.steps}
+        parties = (f"{party}: {{name: {party.capitalize()}, home: {home}}}" for party, home in self.homes.items())
+        lists = {
+            "links": list(map(self._format_link, self.pairs, self.links)),
+            "steps": self.steps + story.steps,
+            "faults": self.faults,
+        }
         return "\n".join(
             (
                 f"ipchain: 1\ntitle: Schedule {seed} on several ledgers\nseed: {seed}\nduration: 130 s",
@@ -184,159 +219,190 @@ class _Schedule:
                 f"offices: {{{offices}}}\nnetwork: {{delay: 10 ms}}\nledgers: {{{', '.join(ledgers)}}}",
                 f"parties: {{{', '.join(parties)}}}",
                 *self.more,
-                *(f"{key}: {_entries(lines)}" for key, lines in {**lists, "faults": self.faults}.items()),
+                *(f"{key}: {_entries(lines)}" for key, lines in lists.items()),
             )
         )
 
-    def _office(self, code: str) -> str:
+    def _format_office(self, code: str) -> str:
         if code.startswith("Q"):
             return f"{code}: {{name: Place {code}, near: EM}}"
         return f"{code}: {{review: {self.reviews.get(code, 0)} s}}"
 
-    def _link_text(self, pair: tuple[str, str], keys: dict[str, object]) -> str:
-        notaries = [one for name in pair for one in self.notaries.get(name, self.seats[name][:3])]
-        keys = {"id": "bridge" if pair == _PAIRS[0] else "-".join(pair), "between": format_inline_list(pair), **keys}
-        keys |= {"notaries": format_inline_list(notaries)} if keys["proof"] == "notaries" else {}
+    def _format_link(self, pair: tuple[str, str], keys: dict[str, object]) -> str:
+        link_id = "bridge" if pair == _PAIRS[0] else "-".join(pair)
+        keys = {"id": link_id, "between": format_inline_list(pair), **keys}
+        if keys["proof"] == "notaries":
+            notaries = [office for ledger in pair for office in self.notaries.get(ledger, self.seats[ledger][:3])]
+            keys["notaries"] = format_inline_list(notaries)
         return ", ".join(f"{key}: {value}" for key, value in keys.items())
 
-    def _halt(self, number: int) -> str:
-        """Mostly at a moment of a crossing; else by the clock, which also strikes between them."""
-        chance = self.chance
-        ledger = chance.choose(tuple(self.seats))
-        begins = self.story.moment() if chance.happens(1, 4) else f"after: out, reaches: {chance.choose(MOMENTS)}"
-        begins = begins if chance.happens(2, 3) else f"at: {chance.between(2_000, 20_000)} ms"
-        one, two = (
-            f"crash: {chance.choose(self.seats[ledger])}",
-            f"crash: {format_inline_list(chance.sample(self.seats[ledger], 2))}",
+    def _draw_halt(self, number: int) -> str:
+        """Draw a crash, pause or partition on one ledger. It mostly begins at a stage of a crossing.
+
+        The others begin at a fixed time, which also covers the time between stages.
+        """
+        rng = self.rng
+        ledger = rng.choose(tuple(self.seats))
+        when = self.story.moment() if rng.happens(1, 4) else f"after: out, reaches: {rng.choose(MOMENTS)}"
+        if not rng.happens(2, 3):
+            when = f"at: {rng.between(2_000, 20_000)} ms"
+
+        single_crash = f"crash: {rng.choose(self.seats[ledger])}"
+        double_crash = f"crash: {format_inline_list(rng.sample(self.seats[ledger], 2))}"
+        partitions = ("partition: {isolate: random 2}", "partition: {isolate: leader}")
+        halt = rng.choose(
+            ("crash: all", "crash: all", "pause: all", "crash: leader", single_crash, double_crash, *partitions)
         )
-        cuts = ("partition: {isolate: random 2}", "partition: {isolate: leader}")
-        what = chance.choose(("crash: all", "crash: all", "pause: all", "crash: leader", one, two, *cuts))
-        return f"id: {DRAWN}halt-{number}, {begins}, for: {chance.between(500, 20_000)} ms, ledger: {ledger}, {what}"
+        return f"id: {DRAWN}halt-{number}, {when}, for: {rng.between(500, 20_000)} ms, ledger: {ledger}, {halt}"
 
 
 def _entries(lines: list[str]) -> str:
     return "".join(f"\n  - {{{line}}}" for line in lines) or "[]"
 
 
-# ---- overtaking: each has a right of its own ----------------------------------------------------
+# ---- packets that overtake others: each case files a right of its own ---------------------------
 
-_FILED: Final = "at: 2 s, register: {right: quick, kind: trade-mark, nice_classes: [3], at_office: EM, owner: ann}"
+_FILING_STEP: Final = (
+    "at: 2 s, register: {right: quick, kind: trade-mark, nice_classes: [3], at_office: EM, owner: ann}"
+)
 
 
-def _stale_news(schedule: _Schedule, chance: RandomStream) -> None:
-    """A right stands on a whole circle, and is sold in shares while one link is slow."""
-    extended = (
+def _add_stale_updates(schedule: _ScheduleBuilder, rng: RandomStream) -> None:
+    """Extend a right over all three ledgers, and assign shares of it while one link is slow."""
+    extensions = (
         "extend: {right: quick, at_office: EM, to: [JP, AU]}",
         "extend: {right: quick, at_office: JP, to: [US]}",
     )
     sale = "assign: {right: quick, at_office: EM, from: ann, to: ben, share: 1/10}"
-    schedule.steps += (_FILED, *extended, f"id: quick-sale, {sale}", sale, sale)
-    slow = f"relay: {{link: west-north, what: slow, delay: {chance.between(3, 15)} s}}"
-    schedule.faults.append(f"after: quick-sale, reaches: submitted, for: {chance.between(2, 10)} s, {slow}")
+    schedule.steps += (_FILING_STEP, *extensions, f"id: quick-sale, {sale}", sale, sale)
+    slow_relay = f"relay: {{link: west-north, what: slow, delay: {rng.between(3, 15)} s}}"
+    schedule.faults.append(f"after: quick-sale, reaches: submitted, for: {rng.between(2, 10)} s, {slow_relay}")
 
 
-def _early_return(schedule: _Schedule, chance: RandomStream) -> None:
-    """A title is sent back at once, while the answer to its way out is slow."""
-    out, back = "right: quick, at_office: EM, to_office: JP", "right: quick, at_office: JP, to_office: EM"
-    taken = "after: quick-out, reaches: taken"
-    schedule.steps += (_FILED, f"id: quick-out, move: {{{out}}}", f"{taken}, move: {{{back}}}")
-    schedule.relayers("slow, delay: 10 s", f"{taken}, for: {chance.between(500, 2_000)} ms")
+def _add_early_return(schedule: _ScheduleBuilder, rng: RandomStream) -> None:
+    """Move a title and send it back at once, while the acknowledgement of the first move is slow."""
+    outward_move = "right: quick, at_office: EM, to_office: JP"
+    return_move = "right: quick, at_office: JP, to_office: EM"
+    on_arrival = "after: quick-out, reaches: taken"
+    schedule.steps += (
+        _FILING_STEP,
+        f"id: quick-out, move: {{{outward_move}}}",
+        f"{on_arrival}, move: {{{return_move}}}",
+    )
+    schedule.add_relay_fault("slow, delay: 10 s", f"{on_arrival}, for: {rng.between(500, 2_000)} ms")
 
 
 # ---- occasions ----------------------------------------------------------------------------------
 
 
-def _expulsion(schedule: _Schedule) -> None:
-    """The office goes on signing false lists, or a forger keeps the proofs that it signed."""
-    liar = schedule.with_liar()
-    schedule.motion("west", schedule.chance.between(2, 12), f"expel-office, office: {liar}")
-    schedule.relayers(schedule.chance.choose((f"lying, signers: [{liar}]", "forging")))
+def _add_expulsion(schedule: _ScheduleBuilder) -> None:
+    """Expel an office that goes on signing false lists, or whose signed proofs a forger keeps."""
+    byzantine_office = schedule.add_spare_member()
+    schedule.add_motion("west", schedule.rng.between(2, 12), f"expel-office, office: {byzantine_office}")
+    schedule.add_relay_fault(schedule.rng.choose((f"lying, signers: [{byzantine_office}]", "forging")))
 
 
-def _theft(schedule: _Schedule) -> None:
-    lasts_s = schedule.chance.between(1, 15)
-    schedule.faults.append(f"at: 500 ms, for: {lasts_s} s, key: {{office: {schedule.with_liar()}, event: stolen}}")
-    schedule.relayers("lying")
+def _add_key_theft(schedule: _ScheduleBuilder) -> None:
+    duration_s = schedule.rng.between(1, 15)
+    schedule.faults.append(
+        f"at: 500 ms, for: {duration_s} s, key: {{office: {schedule.add_spare_member()}, event: stolen}}"
+    )
+    schedule.add_relay_fault("lying")
 
 
-def _replaced_key(schedule: _Schedule) -> None:
-    """Two keys would be enough, but the stolen one is replaced before the lie."""
-    liar = schedule.with_liar()
+def _add_replaced_key(schedule: _ScheduleBuilder) -> None:
+    """Steal a notary's key, but replace it before the attack. With a Byzantine notary's, it would be enough."""
+    byzantine_office = schedule.add_spare_member()
     schedule.bridge |= {"proof": "notaries"}
     schedule.steps.append("id: new-key, at: 1 s, rotate-key: {at_office: GB}")
     schedule.first = "after: new-key"
     schedule.faults.append("at: 500 ms, for: 40 s, key: {office: GB, event: stolen}")
-    schedule.relayers(f"lying, signers: [{liar}]", "after: out, reaches: taken, for: 12 s")
+    schedule.add_relay_fault(f"lying, signers: [{byzantine_office}]", "after: out, reaches: taken, for: 12 s")
     schedule.more.append("expect: [{id: members-vouch, always: members-vouch}]")
 
 
-def _sleep(schedule: _Schedule) -> None:
-    """The members change while the relayers are silent, perhaps for so long that the link sleeps."""
+def _add_long_silence(schedule: _ScheduleBuilder) -> None:
+    """Change the members while the relayers are silent, perhaps for so long that the link must be reopened."""
     schedule.bridge |= {"heard_within": "24 s"}
-    schedule.motion("west", schedule.chance.between(2, 8), f"expel-office, office: {schedule.with_liar()}")
-    schedule.relayers("silent", f"at: {schedule.chance.between(3, 8)} s, for: {schedule.chance.between(10, 32)} s")
+    schedule.add_motion("west", schedule.rng.between(2, 8), f"expel-office, office: {schedule.add_spare_member()}")
+    schedule.add_relay_fault("silent", f"at: {schedule.rng.between(3, 8)} s, for: {schedule.rng.between(10, 32)} s")
     for ledger in _PAIRS[0]:
-        schedule.motion(ledger, 42, "upgrade, reopens: bridge")
+        schedule.add_motion(ledger, 42, "upgrade, reopens: bridge")
 
 
-def _shared_office(schedule: _Schedule) -> None:
-    """One office sits on both ledgers of the bridge."""
-    schedule.seats["east"].append(_INVENTED["west"][0])
+def _add_shared_office(schedule: _ScheduleBuilder) -> None:
+    """Make one office a member of both ledgers of the bridge."""
+    schedule.seats["east"].append(_INVENTED_OFFICES["west"][0])
 
 
-def _outsider(schedule: _Schedule) -> None:
-    """One notary lies, and an office that is none makes up the number."""
+def _add_outside_signer(schedule: _ScheduleBuilder) -> None:
+    """Let one notary sign a false proof, and an office that is no notary make up the number of signatures."""
     schedule.bridge |= {"proof": "notaries"}
-    schedule.relayers(f"lying, signers: [{schedule.with_liar()}, {_INVENTED['west'][0]}]")
+    schedule.add_relay_fault(f"lying, signers: [{schedule.add_spare_member()}, {_INVENTED_OFFICES['west'][0]}]")
 
 
-def _release(schedule: _Schedule) -> None:
-    """A title is released before its packet expires, or after an expiry that the receiver has slept through."""
-    is_early = schedule.chance.happens(1, 2)
+def _release(schedule: _ScheduleBuilder) -> None:
+    """Release a title before its packet expires, or after an expiry that the receiver has not heard of."""
+    is_early = schedule.rng.happens(1, 2)
     schedule.bridge |= {"proof": "members", "expires": "2 min" if is_early else "5 s"}
     schedule.must_move = True
-    schedule.relayers("silent", f"at: 1 s, for: {25 if is_early else 60} s")
-    schedule.motion("west", schedule.chance.between(8, 20), "upgrade, releases: out")
+    schedule.add_relay_fault("silent", f"at: 1 s, for: {25 if is_early else 60} s")
+    schedule.add_motion("west", schedule.rng.between(8, 20), "upgrade, releases: out")
 
 
-def _other_signers(schedule: _Schedule) -> None:
-    """The sender names other notaries and the receiver another number, while a forger leaves signatures out."""
-    chance, liar = schedule.chance, schedule.with_liar()
+def _add_signer_change(schedule: _ScheduleBuilder) -> None:
+    """Let the sender name other notaries and the receiver another threshold, while a forger leaves signatures out."""
+    rng = schedule.rng
+    byzantine_office = schedule.add_spare_member()
     schedule.bridge |= {"proof": "notaries"}
-    notaries = format_inline_list(chance.sample([one for one in schedule.seats["west"] if one != liar], 3))
-    schedule.motion("west", chance.between(2, 12), f"upgrade, link: bridge, notaries: {notaries}")
-    schedule.motion("east", chance.between(2, 12), f"upgrade, link: bridge, signatures: {chance.between(2, 3)}")
-    schedule.relayers(chance.choose(("forging", f"lying, signers: [{liar}]")))
+    honest_offices = [office for office in schedule.seats["west"] if office != byzantine_office]
+    notaries = format_inline_list(rng.sample(honest_offices, 3))
+    schedule.add_motion("west", rng.between(2, 12), f"upgrade, link: bridge, notaries: {notaries}")
+    schedule.add_motion("east", rng.between(2, 12), f"upgrade, link: bridge, signatures: {rng.between(2, 3)}")
+    schedule.add_relay_fault(rng.choose(("forging", f"lying, signers: [{byzantine_office}]")))
 
 
-def _load(schedule: _Schedule) -> None:
-    """Offices of both ledgers file, sell and extend, and under proofs they move titles."""
-    mix = "register: 2, assign: 2, extend: 2" + ", move: 1" * (schedule.bridge["proof"] != "hash-lock")
-    where = "at_offices: [GB, KR], to: [EM, JP]"
-    schedule.more.append(f"load: [{{register: {{kind: design}}, rate: 1/s, until: 12 s, mix: {{{mix}}}, {where}}}]")
+def _add_load(schedule: _ScheduleBuilder) -> None:
+    """Let offices of both ledgers file, assign and extend rights, and move titles unless the link uses hash locks."""
+    mix = "register: 2, assign: 2, extend: 2"
+    if schedule.bridge["proof"] != "hash-lock":
+        mix += ", move: 1"
+    offices = "at_offices: [GB, KR], to: [EM, JP]"
+    schedule.more.append(f"load: [{{register: {{kind: design}}, rate: 1/s, until: 12 s, mix: {{{mix}}}, {offices}}}]")
 
 
-def _review(schedule: _Schedule) -> None:
-    """Clerks take their time, perhaps longer than a packet lasts."""
-    schedule.reviews = {office: schedule.chance.between(1, 12) for office in (*_ACTING["west"], *_ACTING["east"])}
+def _add_review_times(schedule: _ScheduleBuilder) -> None:
+    """Give the offices a review time, which may be longer than a packet is valid."""
+    schedule.reviews = {
+        office: schedule.rng.between(1, 12) for office in (*_ACTING_OFFICES["west"], *_ACTING_OFFICES["east"])
+    }
 
 
-def _followed_decisions(schedule: _Schedule, chance: RandomStream) -> None:
-    """`east` is shown a suspension and the readmission, each twice. The later decision may overtake the earlier."""
-    office, test = schedule.with_liar(), chance.choose(("own-quota", "adopted", "unanimous"))
+def _add_followed_decisions(schedule: _ScheduleBuilder, rng: RandomStream) -> None:
+    """Show `east` a suspension and the readmission, each twice. The later decision may overtake the earlier."""
+    office = schedule.add_spare_member()
+    test = rng.choose(("own-quota", "adopted", "unanimous"))
     follows = f"{{east: {{decisions: [suspend-office, readmit-office], test: {test}}}}}"
     schedule.bridge |= {"expires": "2 min", "follows": follows}
     for at_s, decision in ((2, "suspend-office"), (9, "readmit-office")):
-        shown = f"recognise: {{decision_of: motion-{len(schedule.steps)}, at_office: JP}}"
-        schedule.motion("west", at_s, f"{decision}, office: {office}")
-        schedule.steps += (f"at: {at_s + after_s} s, {shown}" for after_s in (4, chance.between(5, 20)))
-    schedule.relayers(f"slow, delay: {chance.between(2, 25)} s", "at: 5 s, for: 5 s")
+        recognition = f"recognise: {{decision_of: motion-{len(schedule.steps)}, at_office: JP}}"
+        schedule.add_motion("west", at_s, f"{decision}, office: {office}")
+        schedule.steps += (f"at: {at_s + after_s} s, {recognition}" for after_s in (4, rng.between(5, 20)))
+    schedule.add_relay_fault(f"slow, delay: {rng.between(2, 25)} s", "at: 5 s, for: 5 s")
     schedule.more.append("expect: [{id: follows-by-its-test, always: follows-by-its-test}]")
 
 
-_OCCASIONS: Final[tuple[Callable[[_Schedule], None], ...]] = (
-    *(_expulsion, _theft, _replaced_key, _sleep, _shared_office),
-    *(_outsider, _release, _other_signers, _load, _review),
+_OCCASIONS: Final[tuple[Callable[[_ScheduleBuilder], None], ...]] = (
+    _add_expulsion,
+    _add_key_theft,
+    _add_replaced_key,
+    _add_long_silence,
+    _add_shared_office,
+    _add_outside_signer,
+    _release,
+    _add_signer_change,
+    _add_load,
+    _add_review_times,
 )
-_OF_ANY_EDITION: Final = 5
-"""So many of them need no rule of the edition 2027-01."""
+_OCCASIONS_IN_ANY_EDITION: Final = 5
+"""This many of the first occasions need no rule of the edition 2027-01."""

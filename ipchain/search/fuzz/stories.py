@@ -1,11 +1,11 @@
-"""A legal story in a random schedule: a few rights, every act of its edition, and the last days of their periods.
+"""Draw a legal story for the fuzzer: a few rights, every act of the law's edition, and the last days of their periods.
 
-The story is played on registers of its own while it is drawn, so most acts fit the state of their right: the seller is
-an owner, the decision names a pending challenge. The others are unlawful on purpose. Each story favours some kinds of
-act (swarm testing, Groce and others 2012). The guarantees `register-rules` and `due-dates` judge the answers.
+While a story is drawn, it is executed on registers of its own, so most acts fit the state of their right: the assignor
+is an owner, the decision names a pending challenge. The others are unlawful on purpose. Each story favours some kinds
+of act (swarm testing, Groce and others 2012). The guarantees `register-rules` and `due-dates` judge the outcomes.
 What 2027-02 adds is drawn only under that edition, so the stories of 2027-01 stay as they were released.
 
-Not here: the acts of the editions before 2027-01 (`acts`).
+`acts` draws the acts of the editions before 2027-01.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -43,6 +43,7 @@ from ipchain.search.fuzz.alone import RegistersAlone
 Item = TypeVar("Item")
 Told = steps.RightAct | steps.Certify | steps.Verify | steps.Disclose | steps.Prove | steps.Jump
 Ask = Callable[[], None]
+"""A method of the story that adds an act."""
 
 _PARTIES: Final = tuple(map(PartyId, ("holder", "buyer", "licensee", "rival", "bank")))
 _GOODS: Final = (9, 25, 42)
@@ -50,15 +51,15 @@ _KINDS: Final = (*[Kind.TRADE_MARK] * 7, Kind.PATENT, Kind.PATENT, Kind.DESIGN, 
 _FEES: Final = (ANNUAL_FEE, RENEWAL_FEE, DECLARATION)
 _DAY: Final = timedelta(days=1)
 
-_STARTS: Final = (date(2026, 8, 31), date(2027, 11, 30), date(2028, 2, 29), date(2027, 12, 31))
+_EDGE_CASE_STARTS: Final = (date(2026, 8, 31), date(2027, 11, 30), date(2028, 2, 29), date(2027, 12, 31))
 """Periods from these days end in shorter months, leap years or the next year."""
 
 _DATED_BY: Final = (DatedBy(), DatedBy(), DatedBy(), DatedBy("order"))
-"""No limit is written, because the calendar may jump while the filings of the core wait."""
+"""No time limit is set, because the calendar may jump while the filings that test liveness are pending."""
 
 _LICENCE_TERMS: Final = (None, None, Term(days=1), Term(months=1), Term(years=4), Term(years=30))
 
-_MOST_STEPS: Final = 70
+_MAIN_STEPS: Final = 70
 _STEPS_ON_DUTIES: Final = 24
 _STEPS_ON_DEPOSITS: Final = 22
 _MISPLACED_STEPS: Final = 24
@@ -68,136 +69,174 @@ _LONGEST_JUMP_DAYS: Final = 9_000
 
 def with_story(
     scenario: Scenario,
-    chance: RandomStream,
+    rng: RandomStream,
     home: OfficeId,
     core: Sequence[OfficeId],
     law: str = clauses.EDITION_2027,
     *,
     misplaces: bool = False,
 ) -> Scenario:
-    """Put the schedule under this law, and add a story. Only the offices of the `core` act in it."""
-    start = chance.choose(_STARTS) if chance.happens(1, 3) else date(2026, 1, 1) + chance.below(730) * _DAY
-    legal, dated_by = profiles_under(law, (one.code for one in scenario.offices)), chance.choose(_DATED_BY)
-    homes = dict.fromkeys(_PARTIES, home)
-    if clauses.TRANSITIONAL_LAW.is_in(law) and chance.happens(1, 3):
-        start = _in_transition(legal[home], start, chance)
-    if (outside := sorted(non_members(legal[home]))) and chance.happens(1, 2):
-        homes |= {party: chance.choose(outside) for party in chance.sample(_PARTIES, 2)}
-    # Only a real office has a court.
-    invented = [one.code for one in scenario.offices if one.invented]
-    court = next((code for code in invented if code in core and home not in invented), None)
+    """Put the schedule under this law, and add a story that begins at `home`.
+
+    Only the offices of the `core`, which recover from the random faults, act in it.
+    """
+    start = rng.choose(_EDGE_CASE_STARTS) if rng.happens(1, 3) else date(2026, 1, 1) + rng.below(730) * _DAY
+    profiles = profiles_under(law, (office.code for office in scenario.offices))
+    dated_by = rng.choose(_DATED_BY)
+    if clauses.TRANSITIONAL_LAW.is_in(law) and rng.happens(1, 3):
+        start = _draw_day_before_reform(profiles[home], start, rng)
+
+    party_homes = dict.fromkeys(_PARTIES, home)
+    non_member_homes = sorted(non_members(profiles[home]))
+    if non_member_homes and rng.happens(1, 2):
+        party_homes |= {party: rng.choose(non_member_homes) for party in rng.sample(_PARTIES, 2)}
+    parties = (*scenario.parties, *(Party(party, party.capitalize(), party_homes[party]) for party in _PARTIES))
+
+    # Only a real office has a court. An invented office acts as that court.
+    invented_codes = [office.code for office in scenario.offices if office.invented]
+    court = None if home in invented_codes else next((code for code in invented_codes if code in core), None)
     offices = tuple(
         replace(
-            one,
-            legal=with_fields(legal[one.code], closed=_closing_days(start, chance), dated_by=dated_by),
-            court_of=home if one.code == court else None,
+            office,
+            legal=with_fields(profiles[office.code], closed=_draw_closing_days(start, rng), dated_by=dated_by),
+            court_of=home if office.code == court else None,
         )
-        for one in scenario.offices
+        for office in scenario.offices
     )
-    parties = (*scenario.parties, *(Party(party, party.capitalize(), homes[party]) for party in _PARTIES))
     scenario = replace(scenario, law=law, calendar=start, offices=offices, parties=parties)
-    story = _Story(scenario, chance, home, core)
-    story.drawn()
-    story.with_duties(
-        RandomStream(scenario.seed, "fuzz:duties"), abroad=RandomStream(scenario.seed, "fuzz:abroad").happens(1, 3)
-    )
-    story.with_deposits(RandomStream(scenario.seed, "fuzz:deposits"))
+
+    story = _Story(scenario, rng, home, core)
+    story.add_main_part()
+    has_royalty_abroad = RandomStream(scenario.seed, "fuzz:abroad").happens(1, 3)
+    story.add_duties(RandomStream(scenario.seed, "fuzz:duties"), abroad=has_royalty_abroad)
+    story.add_deposits(RandomStream(scenario.seed, "fuzz:deposits"))
     if misplaces:
-        story.with_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"))
-    return replace(scenario, steps=(*scenario.steps, *story.finished()))
+        story.add_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"))
+    return replace(scenario, steps=(*scenario.steps, *story.finish()))
 
 
-def _in_transition(profile: LegalProfile, start: date, chance: RandomStream) -> date:
-    """A day on or before one on which this office's law changed. For an office without one, decades ago."""
-    changed = chance.choose([one.before for one in profile.transitions] or [start - chance.below(15_000) * _DAY])
-    return changed - chance.choose((0, 1, 1, 40, 100, 400, 2_000)) * _DAY
+def _draw_day_before_reform(profile: LegalProfile, start: date, rng: RandomStream) -> date:
+    """Draw a day on or before one on which this office's law changed. If it never did, draw one up to decades ago."""
+    reform_days = [transition.before for transition in profile.transitions]
+    if not reform_days:
+        reform_days = [start - rng.below(15_000) * _DAY]
+    return rng.choose(reform_days) - rng.choose((0, 1, 1, 40, 100, 400, 2_000)) * _DAY
 
 
-def _closing_days(start: date, chance: RandomStream) -> frozenset[date]:
-    """Some of the days on which periods from the start end, and some of the days after them."""
-    ends = (add_term(start, Term(months=months)) for months in (2, 3, 6, 12, 18, 30, 31, 126))
-    return frozenset(end + more * _DAY for end in ends for more in range(chance.choose((0, 0, 1, 3))))
+def _draw_closing_days(start: date, rng: RandomStream) -> frozenset[date]:
+    """Draw days on which an office is closed: some on which periods from `start` end, and some days after those."""
+    period_ends = (add_term(start, Term(months=months)) for months in (2, 3, 6, 12, 18, 30, 31, 126))
+    return frozenset(end + offset * _DAY for end in period_ends for offset in range(rng.choose((0, 0, 1, 3))))
 
 
 class _Story:
-    """The steps so far, and the registers after them. The next act concerns `right` at `office`."""
+    """The steps drawn so far, and the registers after them. The next act concerns `_right_id` at `_office`."""
 
-    def __init__(self, scenario: Scenario, chance: RandomStream, home: OfficeId, core: Sequence[OfficeId]) -> None:
-        self._alone = RegistersAlone(scenario, core)
-        self._chance, self._core, self._laws, self._registers = chance, core, self._alone.laws, self._alone.registers
+    def __init__(self, scenario: Scenario, rng: RandomStream, home: OfficeId, core: Sequence[OfficeId]) -> None:
+        self._executor = RegistersAlone(scenario, core)
+        self._laws = self._executor.laws
+        self._registers = self._executor.registers
+        self._rng = rng
+        self._core = core
         self._courts = {register: court for court, register in scenario.courts.items()}
         self._offices = [code for code in self._laws if code not in scenario.courts]
-        self._received = scenario.calendar
+        """All offices that are not courts."""
+        self._core_offices = [code for code in self._offices if code in core]
+        self._home = home
+        """It issues the certificates, because it stays a member and is never Byzantine."""
+
+        self._edition = scenario.law
+        non_member_homes = non_members(self._laws[home].profile)
+        self._outsiders = {party.id: party.home for party in scenario.parties if party.home in non_member_homes}
+        self._has_stated_days = clauses.STATED_DAYS.is_in(self._edition) and rng.happens(1, 2)
+        """Whether offices may publish and grant in steps of their own."""
+        self._has_restoration = clauses.RESTORATION.is_in(self._edition)
+
         self._steps: list[Step] = []
         self._certificates: list[str] = []
-        self._name, self._office = RightId("told"), home
-        self._home = home
-        """It issues the certificates, because it stays a member and never lies."""
-        self._law, outside = scenario.law, non_members(self._laws[home].profile)
-        self._outsiders = {one.id: one.home for one in scenario.parties if one.home in outside}
-        self._states_days = clauses.STATED_DAYS.is_in(self._law) and chance.happens(1, 2)
-        self._restores = clauses.RESTORATION.is_in(self._law)
-        self._awaited: list[Step] = []
+        self._right_id = RightId("told")
+        self._office = home
+        self._received_on = scenario.calendar
+        """The day on which the office received the next request."""
+        self._awaited_steps: list[Step] = []
         """The publications and grants that an office waits for. Each of them becomes a step."""
         self._non_owners: list[PartyId] = []
         """While there are any, they act in place of the owners."""
 
-    def drawn(self) -> list[Step]:
-        """File a right, extend it, and go on with acts and periods."""
-        chance, kept = self._chance, self._laws[self._office].kinds
-        more = (Kind.PATENT, Kind.PATENT, Kind.DESIGN, Kind.DESIGN, Kind.DESIGN) * self._restores
-        kind = chance.choose([kind for kind in (*_KINDS, *more) if kind in kept])
-        filing = steps.Register(self._name, kind, self._office, _PARTIES[0], "TOLD", _GOODS * (kind is Kind.TRADE_MARK))
-        if self._restores and chance.happens(1, 3):
+    def add_main_part(self) -> None:
+        """File a right, extend it, and go on with random acts and jumps to the ends of periods."""
+        rng = self._rng
+        kinds = list(_KINDS)
+        if self._has_restoration:
+            kinds += (Kind.PATENT, Kind.PATENT, Kind.DESIGN, Kind.DESIGN, Kind.DESIGN)
+        kind = rng.choose([kind for kind in kinds if kind in self._laws[self._office].kinds])
+        goods = _GOODS if kind is Kind.TRADE_MARK else ()
+        filing = steps.Register(self._right_id, kind, self._office, _PARTIES[0], "TOLD", goods)
+        if self._has_restoration and rng.happens(1, 3):
             filing = with_fields(filing, fees="played", duties=tuple(product(self._offices, _FEES)))
-        self._add("register", filing)
-        if chance.happens(1, 5):
-            self._jump(self._today + chance.between(1, 180) * _DAY)
-            self._claim()
-        if chance.happens(1, 3):
-            self._certify()
-        if chance.happens(3, 4):
-            self._extend()
-        families = (
-            self._assign, self._rival_sale, self._license, self._license, self._pledge, self._seize, self._discharge,
-            self._freeze, self._surrender, self._challenge, self._use, self._examine, self._file, self._extend,
-            self._certify, self._keep_up,
-        )  # fmt: skip
-        later = (self._lapse, self._lapse, self._late_claim, self._second_application, self._attack_basis)
-        favoured = [
-            family for family in (*families, *later * self._restores) for _ in range(chance.choose((0, 1, 1, 6)))
-        ]
-        waits = chance.choose((3, 6, 15))
-        while len(self._steps) < _MOST_STEPS:
-            self._choose_part()
-            if self._pending and chance.happens(1, 4):
-                self._decide()
-            elif self._part and self._part.state is State.EXAMINATION and chance.happens(1, 4):
-                self._examine()
-            elif self._awaited and chance.happens(1, 4):
-                self._end_waiting()
-            elif chance.happens(1, waits):
-                self._wait()
-            else:
-                chance.choose(favoured or families)()
-        for certificate in self._certificates[:3]:
-            self._add("verify", steps.Verify(certificate, self._office))
-        return self._steps
+        self._add_step("register", filing)
 
-    def with_duties(self, chance: RandomStream, *, abroad: bool) -> list[Step]:
-        """In half of the stories, a last right has its fees played, and licences with royalties, perhaps `abroad`."""
-        if chance.happens(1, 2):
-            return self._steps
-        self._chance, self._name, last = chance, RightId("owing"), len(self._steps) + _STEPS_ON_DUTIES
-        self._office = chance.choose([one for one in self._offices if one in self._core])
-        kept = [kind for kind in (*_KINDS[5:], Kind.PATENT, Kind.PATENT) if kind in self._laws[self._office].kinds]
-        kind = chance.choose(kept)
-        goods, duties = _GOODS if kind is Kind.TRADE_MARK else (), tuple((self._office, one) for one in _FEES)
-        filing = steps.Register(self._name, kind, self._office, _PARTIES[0], "OWING", goods)
-        self._add("register", with_fields(filing, fees="played", duties=duties))
-        if abroad and self._registers.right(self._name):
-            self._royalty_abroad()
-        others = (
+        if rng.happens(1, 5):
+            self._jump_to(self._today + rng.between(1, 180) * _DAY)
+            self._claim_priority()
+        if rng.happens(1, 3):
+            self._certify()
+        if rng.happens(3, 4):
+            self._extend()
+
+        favoured_acts = self._draw_favoured_acts()
+        jump_odds = rng.choose((3, 6, 15))
+        while len(self._steps) < _MAIN_STEPS:
+            self._choose_right_and_office()
+            if self._pending_challenges and rng.happens(1, 4):
+                self._decide()
+            elif self._is_under_examination and rng.happens(1, 4):
+                self._examine()
+            elif self._awaited_steps and rng.happens(1, 4):
+                self._add_awaited_step()
+            elif rng.happens(1, jump_odds):
+                self._act_at_next_deadline()
+            else:
+                rng.choose(favoured_acts)()
+
+        for certificate in self._certificates[:3]:
+            self._add_step("verify", steps.Verify(certificate, self._office))
+
+    def _draw_favoured_acts(self) -> Sequence[Ask]:
+        """Draw the acts of this story. Each is listed 0, 1 or 6 times, which is its weight."""
+        common_acts: tuple[Ask, ...] = (
+            self._assign, self._sell_twice, self._license, self._license, self._pledge, self._seize, self._discharge,
+            self._freeze, self._surrender, self._challenge, self._use, self._examine, self._file, self._extend,
+            self._certify, self._maintain,
+        )  # fmt: skip
+        acts = list(common_acts)
+        if self._has_restoration:
+            acts += (self._lapse, self._lapse, self._claim_too_late, self._file_second_application, self._attack_basis)
+        favoured_acts = [act for act in acts for _ in range(self._rng.choose((0, 1, 1, 6)))]
+        return favoured_acts or common_acts
+
+    def add_duties(self, rng: RandomStream, *, abroad: bool) -> None:
+        """In half of the stories, add a right whose fees are paid in steps, and licences with royalties.
+
+        With `abroad`, one royalty covers several offices.
+        """
+        if rng.happens(1, 2):
+            return
+        self._rng = rng
+        self._right_id = RightId("owing")
+        max_steps = len(self._steps) + _STEPS_ON_DUTIES
+
+        self._office = rng.choose(self._core_offices)
+        kinds = [kind for kind in (*_KINDS[5:], Kind.PATENT, Kind.PATENT) if kind in self._laws[self._office].kinds]
+        kind = rng.choose(kinds)
+        goods = _GOODS if kind is Kind.TRADE_MARK else ()
+        duties = tuple((self._office, fee) for fee in _FEES)
+        filing = steps.Register(self._right_id, kind, self._office, _PARTIES[0], "OWING", goods)
+        self._add_step("register", with_fields(filing, fees="played", duties=duties))
+        if abroad and self._registers.right(self._right_id):
+            self._license_abroad_for_royalty()
+
+        other_acts = (
             self._assign,
             self._surrender,
             self._challenge,
@@ -206,639 +245,875 @@ class _Story:
             self._renew,
             self._license,
         )
-        while len(self._steps) < last and self._registers.right(self._name):
-            if self._pending:
+        acts_on_duties = (*[self._pay_when_due] * 5, self._pay, self._license_for_royalty, self._license_for_royalty)
+        while len(self._steps) < max_steps and self._registers.right(self._right_id):
+            if self._pending_challenges:
                 self._decide()
-            elif self._part and self._part.state is State.EXAMINATION and chance.happens(1, 3):
-                self._add("grant", steps.Examine(self._name, self._office))
-            elif self._awaited and chance.happens(1, 3):
-                self._end_waiting()
-                self._name, self._office = filing.right, filing.at_office
-            elif self._restores and chance.happens(1, 6 if self._part and self._part.is_live else 2):
+            elif self._is_under_examination and rng.happens(1, 3):
+                self._add_step("grant", steps.Examine(self._right_id, self._office))
+            elif self._awaited_steps and rng.happens(1, 3):
+                self._add_awaited_step()
+                self._focus_on(filing.right, filing.at_office)
+            elif self._has_restoration and rng.happens(1, 6 if self._is_live else 2):
                 self._lapse()
             else:
-                chance.choose(
-                    (*[self._pay_when_due] * 5, self._pay, self._royalty, self._royalty, chance.choose(others))
-                )()
-        if chance.happens(2, 3):
-            self._jump(self._today + chance.choose((20, 200, 800, 8_000)) * _DAY)
-        return self._steps
+                other_act = rng.choose(other_acts)
+                rng.choose((*acts_on_duties, other_act))()
 
-    def with_deposits(self, chance: RandomStream) -> list[Step]:
-        """In half of the stories, texts are deposited for a last right, which is of any kind that its office keeps."""
-        if chance.happens(1, 2):
-            return self._steps
-        self._chance, self._name, last = chance, RightId("stamped"), len(self._steps) + _STEPS_ON_DEPOSITS
-        kept = [(one, kind) for one in self._offices if one in self._core for kind in self._laws[one].kinds]
-        self._office, kind = chance.choose([*kept, *[one for one in kept if one[1] not in _KINDS] * 4])
-        filing = steps.Register(self._name, kind, self._office, _PARTIES[0], "STAMPED")
-        self._add("register", filing, self._text() if chance.happens(1, 2) else None)
-        if self._registers.right(self._name) is None:
-            return self._steps
-        others = (self._assign, self._license, self._pledge, self._extend, self._examine, self._surrender, self._wait)
-        families = (
+        if rng.happens(2, 3):
+            self._jump_to(self._today + rng.choose((20, 200, 800, 8_000)) * _DAY)
+
+    def add_deposits(self, rng: RandomStream) -> None:
+        """In half of the stories, add a right of any kind that its office registers, and deposit texts for it."""
+        if rng.happens(1, 2):
+            return
+        self._rng = rng
+        self._right_id = RightId("stamped")
+        max_steps = len(self._steps) + _STEPS_ON_DEPOSITS
+
+        candidates = [(office, kind) for office in self._core_offices for kind in self._laws[office].kinds]
+        rare_candidates = [(office, kind) for office, kind in candidates if kind not in _KINDS]
+        self._office, kind = rng.choose(candidates + rare_candidates * 4)
+        filing = steps.Register(self._right_id, kind, self._office, _PARTIES[0], "STAMPED")
+        self._add_step("register", filing, self._draw_confidential_text() if rng.happens(1, 2) else None)
+        if self._registers.right(self._right_id) is None:
+            return
+
+        other_acts = (
+            self._assign,
+            self._license,
+            self._pledge,
+            self._extend,
+            self._examine,
+            self._surrender,
+            self._act_at_next_deadline,
+        )
+        acts = (
             self._deposit,
-            *[self._on_deposit] * 6,
-            *[self._near_its_day] * 2,
-            self._death,
-            *chance.sample(others, 3),
+            *[self._act_on_deposit] * 6,
+            *[self._act_at_deposit_deadline] * 2,
+            self._record_death,
+            *rng.sample(other_acts, 3),
         )
-        if kind is Kind.WORK and chance.happens(1, 2):
-            self._death()
-        while len(self._steps) < last:
-            is_held = any(not one.is_erased(self._today) for one in self._registers.deposits.values())
-            has_text = any(one.confidential for one in self._steps)
-            chance.choose(families if is_held or (has_text and chance.happens(1, 3)) else [self._deposit])()
-        return self._steps
+        if kind is Kind.WORK and rng.happens(1, 2):
+            self._record_death()
+        while len(self._steps) < max_steps:
+            has_live_deposit = any(not deposit.is_erased(self._today) for deposit in self._registers.deposits.values())
+            has_text = any(step.confidential for step in self._steps)
+            if has_live_deposit or (has_text and rng.happens(1, 3)):
+                rng.choose(acts)()
+            else:
+                self._deposit()
 
-    def with_misplaced_acts(self, chance: RandomStream) -> None:
-        """In half of the stories, a last right lives at several offices, and gets series of acts with one misplaced."""
-        kind = chance.choose(_KINDS)
-        offices = [one for one in self._offices if one in self._core and kind in self._laws[one].kinds]
-        if len(offices) < 2 or chance.happens(1, 2):
+    def add_misplaced_acts(self, rng: RandomStream) -> None:
+        """In half of the stories, add a right at several offices, and series of acts of which one is misplaced.
+
+        A misplaced act comes at the wrong office, or from the wrong party.
+        """
+        kind = rng.choose(_KINDS)
+        candidates = [office for office in self._core_offices if kind in self._laws[office].kinds]
+        if len(candidates) < 2 or rng.happens(1, 2):
             return
-        self._chance, self._name, last = chance, RightId("spread"), len(self._steps) + _MISPLACED_STEPS
-        self._states_days, offices = False, list(chance.sample(offices, min(3, len(offices))))
-        goods, has_fees = _GOODS * (kind is Kind.TRADE_MARK), chance.happens(1, 4 if kind is Kind.TRADE_MARK else 1)
-        filing = steps.Register(self._name, kind, offices[0], _PARTIES[0], "SPREAD", goods)
-        duties = tuple(product(offices, _FEES))
-        self._add("register", with_fields(filing, fees="played", duties=duties) if has_fees else filing)
-        if self._registers.right(self._name) is None:
+        self._rng = rng
+        self._right_id = RightId("spread")
+        self._has_stated_days = False
+        max_steps = len(self._steps) + _MISPLACED_STEPS
+
+        offices = rng.sample(candidates, min(3, len(candidates)))
+        is_mark = kind is Kind.TRADE_MARK
+        has_fees = not is_mark or rng.happens(1, 4)
+        filing = steps.Register(self._right_id, kind, offices[0], _PARTIES[0], "SPREAD", _GOODS if is_mark else ())
+        if has_fees:
+            filing = with_fields(filing, fees="played", duties=tuple(product(offices, _FEES)))
+        self._add_step("register", filing)
+        if self._registers.right(self._right_id) is None:
             return
-        self._add(
-            "extend", steps.Extend(self._name, offices[0], tuple(sorted(offices[1:])), chance.choose(("", "direct")))
-        )
+
+        route = rng.choose(("", "direct"))
+        self._add_step("extend", steps.Extend(self._right_id, offices[0], tuple(sorted(offices[1:])), route))
         for part in self._right.live_parts(self._today):
             if part.state is State.EXAMINATION and part.office in offices:
-                self._add("grant", steps.Examine(self._name, part.office))
-        self._jump(self._today + chance.choose((10, 400) if has_fees else (10, 400, 2_500, 2_500)) * _DAY)
-        dealings = (self._assign, self._license, self._pledge, self._surrender)
-        non_use = (self._use, partial(self._challenge, "non-use"), self._uphold)
-        while len(self._steps) < last:
-            dealing = chance.choose(dealings)
-            series: tuple[Sequence[Ask], ...] = (
-                (chance.choose((self._assign, self._sell)), dealing),
-                (self._pledge, self._sell, dealing),
-                (self._license, chance.choose((self._use, self._license)), dealing),
-                (chance.choose((self._pledge, self._seize)), self._discharge, dealing),
-                (self._freeze, dealing, self._freeze),
-                (self._challenge, dealing, self._uphold),
-                *[non_use] * (3 if goods else 0),
-                *[(self._pay_when_due, chance.choose((self._pay, self._renew, self._lapse)))] * (3 * has_fees),
-            )
-            self._misplace_one(chance.choose(series), *chance.sample(offices, 2))
+                self._add_step("grant", steps.Examine(self._right_id, part.office))
+        self._jump_to(self._today + rng.choose((10, 400) if has_fees else (10, 400, 2_500, 2_500)) * _DAY)
 
-    def _misplace_one(self, series: Sequence[Ask], here: OfficeId, there: OfficeId) -> None:
-        """Each act depends on those before. One comes at the other office, at both, or from a party without title."""
-        chance = self._chance
-        misplaced, how = chance.below(len(series)), chance.choose(("there", "there", "both", "non-owner", "non-owner"))
-        for place, ask in enumerate(series):
-            way = how if place == misplaced else ""
-            self._office = there if way == "there" else here
-            self._non_owners = self._without_title() if way == "non-owner" else []
-            ask()
+        while len(self._steps) < max_steps:
+            series = self._draw_series(is_mark=is_mark, has_fees=has_fees)
+            office, other_office = rng.sample(offices, 2)
+            self._add_series_with_misplaced_act(series, office, other_office)
+
+    def _draw_series(self, *, is_mark: bool, has_fees: bool) -> Sequence[Ask]:
+        """Draw a series of acts, each of which depends on those before it."""
+        rng = self._rng
+        dealing = rng.choose((self._assign, self._license, self._pledge, self._surrender))
+        candidates: list[Sequence[Ask]] = [
+            (rng.choose((self._assign, self._sell)), dealing),
+            (self._pledge, self._sell, dealing),
+            (self._license, rng.choose((self._use, self._license)), dealing),
+            (rng.choose((self._pledge, self._seize)), self._discharge, dealing),
+            (self._freeze, dealing, self._freeze),
+            (self._challenge, dealing, self._uphold),
+        ]
+        revocation_series = (self._use, partial(self._challenge, "non-use"), self._uphold)
+        fee_series = (self._pay_when_due, rng.choose((self._pay, self._renew, self._lapse)))
+        if is_mark:
+            candidates += [revocation_series] * 3
+        if has_fees:
+            candidates += [fee_series] * 3
+        return rng.choose(candidates)
+
+    def _add_series_with_misplaced_act(self, series: Sequence[Ask], office: OfficeId, other_office: OfficeId) -> None:
+        """Add the acts at `office`. One comes at the other office instead, at both, or from a party without title."""
+        misplaced_index = self._rng.below(len(series))
+        drawn_mistake = self._rng.choose(("other-office", "other-office", "both", "non-owner", "non-owner"))
+        for index, add_act in enumerate(series):
+            mistake = drawn_mistake if index == misplaced_index else ""
+            self._office = other_office if mistake == "other-office" else office
+            self._non_owners = self._list_parties_without_title() if mistake == "non-owner" else []
+            add_act()
+
             step = self._steps[-1]
-            if way == "both" and isinstance(step.act, steps.RightAct):
-                self._add(step.verb, with_fields(step.act, at_office=there))
-            self._jump(self._today + (place == 0) * _DAY)
+            if mistake == "both" and isinstance(step.act, steps.RightAct):
+                self._add_step(step.verb, with_fields(step.act, at_office=other_office))
+            if index == 0:
+                self._jump_to(self._today + _DAY)
 
-    def _without_title(self) -> list[PartyId]:
-        """Former owners, buyers in vain, licensees and creditors; if there are none, strangers."""
+    def _list_parties_without_title(self) -> list[PartyId]:
+        """List former owners, unsuccessful buyers, licensees and creditors; if there are none, strangers."""
         right = self._right
-        sales = [one.act for one in self._steps if one.right == right.id and isinstance(one.act, steps.Assign)]
-        known = [party for sale in sales for party in (sale.assignor, sale.assignee)]
-        known += [*self._licensees(), *(one.holder for one in right.items.interests)]
-        others = [party for party in _PARTIES if not right.title.share_of(party)]
-        return [party for party in others if party in known] or others
+        sales = [step.act for step in self._steps if step.right == right.id and isinstance(step.act, steps.Assign)]
+        involved_parties = [party for sale in sales for party in (sale.assignor, sale.assignee)]
+        involved_parties += [*self._list_licensees(), *(interest.holder for interest in right.items.interests)]
+        non_owners = [party for party in _PARTIES if not right.title.share_of(party)]
+        return [party for party in non_owners if party in involved_parties] or non_owners
 
     def _sell(self) -> None:
-        """A sale of the whole right, to which everybody consents."""
-        seller, consent = self._owner(), tuple(sorted(_PARTIES))
-        self._add("assign", steps.Assign(self._name, self._office, seller, self._other(seller), consent=consent))
+        """Assign the whole right, with everybody's consent."""
+        seller = self._draw_owner()
+        buyer = self._draw_counterparty(seller)
+        consent = tuple(sorted(_PARTIES))
+        self._add_step("assign", steps.Assign(self._right_id, self._office, seller, buyer, consent=consent))
 
     def _uphold(self) -> None:
-        self._add("decide", steps.Decide(self._name, self._signer(), True, "", "".join(self._pending[-1:])))
+        """Uphold the latest pending challenge."""
+        signer = self._draw_signer()
+        challenge = self._pending_challenges[-1] if self._pending_challenges else ""
+        self._add_step("decide", steps.Decide(self._right_id, signer, upheld=True, challenge=challenge))
 
-    def finished(self) -> tuple[Step, ...]:
-        """All steps, with what the loader of a file fills in."""
-        while self._awaited:
-            self._end_waiting()
-        return with_stated_facts(with_played_duties(self._steps), self._law, self._outsiders)
+    def finish(self) -> tuple[Step, ...]:
+        """Add the steps that are still awaited, and return all, completed as the loader of a file would."""
+        while self._awaited_steps:
+            self._add_awaited_step()
+        return with_stated_facts(with_played_duties(self._steps), self._edition, self._outsiders)
 
     # ---- deposits --------------------------------------------------------------------------------
 
-    def _text(self) -> steps.Confidential:
-        chance = self._chance
-        readers = tuple(dict.fromkeys((self._office, *chance.sample(self._offices, chance.below(3)))))
-        terms = chance.choose(_DEPOSIT_TERMS), chance.choose((None, *_DEPOSIT_TERMS))
-        return steps.Confidential(readers, stand_in(1), True, chance.choose(("", "", "open")), *terms)
+    def _draw_confidential_text(self) -> steps.Confidential:
+        rng = self._rng
+        readers = tuple(dict.fromkeys((self._office, *rng.sample(self._offices, rng.below(3)))))
+        release = rng.choose(_DEPOSIT_TERMS)
+        erase_after = rng.choose((None, *_DEPOSIT_TERMS))
+        code = rng.choose(("", "", "open"))
+        return steps.Confidential(
+            readers, stand_in(1), is_deposit=True, code=code, release=release, erase_after=erase_after
+        )
 
     def _deposit(self) -> None:
-        kind = self._chance.choose(DEPOSIT_KINDS)
-        right = self._name if "-" in kind or self._chance.happens(2, 3) else RightId("")
-        self._add("deposit", steps.Deposit(self._office, self._owner(), kind, right), self._text())
+        kind = self._rng.choose(DEPOSIT_KINDS)
+        right_id = self._right_id if "-" in kind or self._rng.happens(2, 3) else RightId("")
+        deposit = steps.Deposit(self._office, self._draw_owner(), kind, right_id)
+        self._add_step("deposit", deposit, self._draw_confidential_text())
 
-    def _on_deposit(self) -> None:
-        """Show, prove, publish or erase one of the last texts, mostly at its own office."""
-        chance = self._chance
-        source = chance.choose([one for one in self._steps if one.confidential][-2:])
-        office, altered = self._mostly([source.office], self._core), chance.happens(1, 5)
-        act = steps.OnDeposit(source.id, office, None, RightId(source.right), source.office)
-        verb = chance.choose(("disclose", "disclose", "disclose", "prove", "publish", "publish", "erase"))
+    def _act_on_deposit(self) -> None:
+        """Disclose, prove, publish or erase one of the last two texts, mostly at its own office."""
+        rng = self._rng
+        source = rng.choose([step for step in self._steps if step.confidential][-2:])
+        office = self._choose_mostly([source.office], self._core)
+        is_altered = rng.happens(1, 5)
+        verb = rng.choose(("disclose", "disclose", "disclose", "prove", "publish", "publish", "erase"))
         if verb == "disclose":
-            code, to = chance.choose(("open", "open", "shut", "")), (chance.choose(self._core),)
-            self._add(verb, steps.Disclose(source.id, office, to, code, altered))
+            code = rng.choose(("open", "open", "shut", ""))
+            readers = (rng.choose(self._core),)
+            self._add_step(verb, steps.Disclose(source.id, office, readers, code, is_altered))
         elif verb == "prove":
-            self._add(verb, steps.Prove(source.id, chance.choose(self._core), altered))
+            self._add_step(verb, steps.Prove(source.id, rng.choose(self._core), is_altered))
         else:
-            is_asked = verb == "publish" and chance.happens(1, 3)
-            self._add(verb, with_fields(act, by=self._owner() if is_asked else None))
+            is_requested = verb == "publish" and rng.happens(1, 3)
+            requester = self._draw_owner() if is_requested else None
+            self._add_step(verb, steps.OnDeposit(source.id, office, requester, RightId(source.right), source.office))
 
-    def _near_its_day(self) -> None:
-        """Go to a day of release or erasure, or to the day before."""
-        days = [day for one in self._registers.deposits.values() for day in (one.release_on, one.erased_on) if day]
-        if coming := [day for day in days if day > self._today]:
-            self._jump(self._chance.choose(coming) - self._chance.below(2) * _DAY)
-            self._on_deposit()
+    def _act_at_deposit_deadline(self) -> None:
+        """Jump to a day of release or erasure, or to the day before, and act on a deposit."""
+        deposits = self._registers.deposits.values()
+        days = [day for deposit in deposits for day in (deposit.release_on, deposit.erased_on) if day]
+        if future_days := [day for day in days if day > self._today]:
+            self._jump_to(self._rng.choose(future_days) - self._rng.below(2) * _DAY)
+            self._act_on_deposit()
 
-    def _death(self) -> None:
-        if self._right.kind is Kind.WORK or self._chance.happens(1, 6):
-            years = self._chance.choose((-1, 0, 49, 50, 69, 70, 71))
-            self._add("death", steps.Death(self._name, self._office, self._today - 365 * years * _DAY))
+    def _record_death(self) -> None:
+        if self._right.kind is Kind.WORK or self._rng.happens(1, 6):
+            years_ago = self._rng.choose((-1, 0, 49, 50, 69, 70, 71))
+            self._add_step("death", steps.Death(self._right_id, self._office, self._today - 365 * years_ago * _DAY))
 
     # ---- the present state -----------------------------------------------------------------------
 
     @property
     def _today(self) -> date:
-        return self._alone.today
+        return self._executor.today
 
     @property
     def _right(self) -> Right:
-        right = self._registers.right(self._name)
-        assert right is not None, self._name
+        right = self._registers.right(self._right_id)
+        assert right is not None, self._right_id
         return right
 
     @property
     def _part(self) -> RegisterPart | None:
+        """The current right's part in the current office's register, if it has one."""
         return self._right.part(self._office, self._today)
 
     @property
-    def _pending(self) -> list[str]:
-        challenges = self._right.items.challenges
-        return [one.reference for one in challenges if (one.office, one.result) == (self._office, "pending")]
+    def _is_live(self) -> bool:
+        part = self._part
+        return part is not None and part.is_live
 
-    def _choose_part(self) -> None:
-        """Mostly stay with the right; an act at an office where it lives is the rule."""
-        chance, today = self._chance, self._today
-        rights = [right for name in self._registers.rights() if (right := self._registers.right(name))]
-        nameable = [right for right in rights if right.id.count("/") < 2]
-        alive = [right for right in nameable if any(part.office in self._core for part in right.live_parts(today))]
-        if chance.happens(1, 2 if self._right not in alive else 8):
-            self._name = self._mostly(alive, nameable).id
-        offices = [part.office for part in self._right.live_parts(today) if part.office in self._core]
-        if self._office not in offices or chance.happens(1, 3):
-            self._office = self._mostly(offices, [one for one in self._offices if one in self._core])
-        if not alive and chance.happens(1, 2):
+    @property
+    def _is_under_examination(self) -> bool:
+        part = self._part
+        return part is not None and part.state is State.EXAMINATION
+
+    @property
+    def _pending_challenges(self) -> list[str]:
+        """The references of the challenges that are pending at the current office."""
+        return [
+            challenge.reference
+            for challenge in self._right.items.challenges
+            if challenge.office == self._office and challenge.result == "pending"
+        ]
+
+    def _list_licensees(self) -> list[PartyId]:
+        return [licence.licensee for licence in self._right.licences]
+
+    def _list_live_core_offices(self, right: Right) -> list[OfficeId]:
+        return [part.office for part in right.live_parts(self._today) if part.office in self._core]
+
+    def _focus_on(self, right_id: RightId, office: OfficeId) -> None:
+        self._right_id = right_id
+        self._office = office
+
+    # ---- random choices that mostly fit the present state ----------------------------------------
+
+    def _choose_right_and_office(self) -> None:
+        """Choose where the next act happens: mostly on the same right, and at an office where it is live."""
+        rng = self._rng
+        rights = filter(None, map(self._registers.right, self._registers.rights()))
+        nameable_rights = [right for right in rights if right.id.count("/") < 2]
+        live_rights = [right for right in nameable_rights if self._list_live_core_offices(right)]
+        if rng.happens(1, 8 if self._right in live_rights else 2):
+            self._right_id = self._choose_mostly(live_rights, nameable_rights).id
+
+        live_offices = self._list_live_core_offices(self._right)
+        if self._office not in live_offices or rng.happens(1, 3):
+            self._office = self._choose_mostly(live_offices, self._core_offices)
+        if not live_rights and rng.happens(1, 2):
             self._file()
 
-    def _mostly(self, fitting: Sequence[Item], others: Sequence[Item]) -> Item:
-        return self._chance.choose(fitting if fitting and self._chance.happens(7, 8) else others)
+    def _choose_mostly(self, preferred: Sequence[Item], fallback: Sequence[Item]) -> Item:
+        """Choose from `preferred` seven times in eight, unless it is empty. Otherwise choose from `fallback`."""
+        return self._rng.choose(preferred if preferred and self._rng.happens(7, 8) else fallback)
 
-    def _party(self, *fitting: PartyId) -> PartyId:
-        return self._mostly(fitting, _PARTIES)
+    def _draw_party(self, *preferred: PartyId) -> PartyId:
+        return self._choose_mostly(preferred, _PARTIES)
 
-    def _other(self, party: PartyId) -> PartyId:
-        return self._party(*(one for one in _PARTIES if one != party))
+    def _draw_counterparty(self, party: PartyId) -> PartyId:
+        return self._draw_party(*(candidate for candidate in _PARTIES if candidate != party))
 
-    def _owner(self) -> PartyId:
-        return self._party(*(self._non_owners or (token.owner for token in self._right.title.tokens)))
+    def _draw_owner(self) -> PartyId:
+        if self._non_owners:
+            return self._draw_party(*self._non_owners)
+        return self._draw_party(*(token.owner for token in self._right.title.tokens))
 
-    def _licensees(self) -> list[PartyId]:
-        return [one.licensee for one in self._right.licences]
+    def _draw_goods(self) -> tuple[int, ...]:
+        """Draw the Nice classes to which an act is limited. Empty means the whole right."""
+        if self._right.scope and self._rng.happens(1, 3):
+            return tuple(sorted(self._rng.sample(_GOODS, self._rng.between(1, 2))))
+        return ()
 
-    def _goods(self) -> tuple[int, ...]:
-        is_partial = self._right.scope and self._chance.happens(1, 3)
-        return tuple(sorted(self._chance.sample(_GOODS, self._chance.between(1, 2)))) if is_partial else ()
+    def _draw_territory(self) -> tuple[OfficeId, ...]:
+        """Draw one or two offices. A scenario file may name only those to which a step filed or extended the right."""
+        acts = [step.act for step in self._steps if step.right == self._right_id]
+        candidates = [act.at_office for act in acts if isinstance(act, steps.Register)]
+        candidates += [office for act in acts if isinstance(act, steps.Extend) for office in act.to]
+        candidates = candidates or self._offices
 
-    def _territory(self) -> tuple[OfficeId, ...]:
-        """A scenario file may name only offices at which a step has filed the right or asked for it."""
-        own = [step.act for step in self._steps if step.right == self._name]
-        reach = [act.at_office for act in own if isinstance(act, steps.Register)]
-        reach += [office for act in own if isinstance(act, steps.Extend) for office in act.to]
-        live = [part.office for part in self._right.live_parts(self._today) if part.office in (reach or self._offices)]
-        return tuple(
-            sorted({self._mostly(live, reach or self._offices) for _ in range(self._chance.choose((1, 1, 2)))})
-        )
+        live_offices = [part.office for part in self._right.live_parts(self._today) if part.office in candidates]
+        count = self._rng.choose((1, 1, 2))
+        return tuple(sorted({self._choose_mostly(live_offices, candidates) for _ in range(count)}))
 
-    def _consent(self) -> tuple[PartyId, ...]:
+    def _draw_consent(self) -> tuple[PartyId, ...]:
+        """Draw who consents: none, about half or all of the owners, creditors and licensees, and rarely a stranger."""
         right = self._right
-        known = [*(one.owner for one in right.title.tokens), *(one.holder for one in right.items.interests)]
-        asked = {*known, *self._licensees(), *([self._party()] if self._chance.happens(1, 8) else ())}
-        share = self._chance.below(3)
-        return tuple(party for party in sorted(asked) if self._chance.happens(share, 2))
+        parties = {token.owner for token in right.title.tokens}
+        parties.update(interest.holder for interest in right.items.interests)
+        parties.update(self._list_licensees())
+        if self._rng.happens(1, 8):
+            parties.add(self._draw_party())
+        consenting_halves = self._rng.below(3)
+        return tuple(party for party in sorted(parties) if self._rng.happens(consenting_halves, 2))
 
-    def _signed(self) -> date | None:
-        days = self._chance.choose((None, None, None, None, 0, 1, 20, 100, -1))
-        return None if days is None else self._today - days * _DAY
+    def _draw_signing_date(self) -> date | None:
+        days_ago = self._rng.choose((None, None, None, None, 0, 1, 20, 100, -1))
+        return None if days_ago is None else self._today - days_ago * _DAY
 
-    def _signer(self) -> OfficeId:
-        """The office, or its court."""
-        return self._courts.get(self._office, self._office) if self._chance.happens(1, 2) else self._office
+    def _draw_signer(self) -> OfficeId:
+        """Draw the current office, or its court."""
+        return self._courts.get(self._office, self._office) if self._rng.happens(1, 2) else self._office
 
-    def _orderer(self) -> tuple[OfficeId, bool]:
-        """Who signs a dealing, and whether it is an order."""
-        signer = self._signer() if self._chance.happens(1, 2) else self._office
-        return signer, (signer != self._office) != self._chance.happens(1, 30)
+    def _draw_signer_and_order(self) -> tuple[OfficeId, bool]:
+        """Draw who signs a dealing, and whether it claims to be a court order. One claim in thirty is wrong."""
+        signer = self._draw_signer() if self._rng.happens(1, 2) else self._office
+        is_ordered = signer != self._office
+        if self._rng.happens(1, 30):
+            is_ordered = not is_ordered
+        return signer, is_ordered
 
     # ---- periods ---------------------------------------------------------------------------------
 
-    def _wait(self) -> None:
-        """Go to the end of one of the next periods."""
-        chance = self._chance
-        ends = sorted((end for end in self._periods() if end[0] >= self._today), key=lambda end: end[0])
-        if not ends:
-            self._jump(self._today + chance.between(1, 400) * _DAY)
+    def _act_at_next_deadline(self) -> None:
+        """Jump to the end of one of the next periods, and add the act that depends on it."""
+        rng = self._rng
+        deadlines = [(day, add_act) for day, add_act in self._list_deadlines() if day >= self._today]
+        if not deadlines:
+            self._jump_to(self._today + rng.between(1, 400) * _DAY)
             return
-        self._ask_around(*chance.choose(ends[: chance.choose((1, 2, 4, 8))]))
 
-    def _ask_around(self, nominal: date, ask: Ask) -> None:
-        """Ask on the last day of a period, after it, or with a late receipt."""
-        chance, last = self._chance, self._laws[self._office].last_day(nominal, Term())
-        days = chance.choose(
-            ((nominal,), (nominal + _DAY,), (last,), (last + _DAY,), (nominal - _DAY, last + _DAY), ())
+        deadlines.sort(key=lambda deadline: deadline[0])
+        nearest_deadlines = deadlines[: rng.choose((1, 2, 4, 8))]
+        self._act_around(*rng.choose(nearest_deadlines))
+
+    def _act_around(self, nominal_day: date, add_act: Ask) -> None:
+        """Add an act on the last day of a period, after it, or later with an earlier date of receipt.
+
+        `nominal_day` is the last day before closing days move it.
+        """
+        rng = self._rng
+        last_day = self._laws[self._office].last_day(nominal_day, Term())
+        days = rng.choose(
+            (
+                (nominal_day,),
+                (nominal_day + _DAY,),
+                (last_day,),
+                (last_day + _DAY,),
+                (nominal_day - _DAY, last_day + _DAY),
+                (),
+            )
         )
         for day in days:
-            self._jump(day)
-            ask()
+            self._jump_to(day)
+            add_act()
         if not days:
-            self._jump(last + chance.choose((1, 5, 14, 15)) * _DAY)
-            self._received = min(self._today, last + chance.choose((0, 0, 1)) * _DAY)
-            ask()
+            self._jump_to(last_day + rng.choose((1, 5, 14, 15)) * _DAY)
+            self._received_on = min(self._today, last_day + rng.choose((0, 0, 1)) * _DAY)
+            add_act()
 
-    def _periods(self) -> Iterator[tuple[date, Ask]]:
-        """The last day of each period, before closing days move it, with the act whose answer depends on it."""
-        right, part, law = self._right, self._part, self._laws[self._office]
-        first = (right.basis and right.basis.ranks_from) or right.filed_on
-        yield self._priority_period(self._office).unmoved or right.filed_on, self._claim
-        for months in (30, 31) if right.kind is Kind.PATENT else ():
-            yield from [(add_term(first, Term(months=months)), self._extend)] * 2
-        yield from ((one.until - _DAY, self._license) for one in right.licences if one.until)
-        for silent in right.tacit:
-            yield silent.stays[0].since - _DAY, self._license
+    def _list_deadlines(self) -> Iterator[tuple[date, Ask]]:
+        """Yield the last day of each period, before closing days move it, with the act whose outcome depends on it.
+
+        A deadline that is yielded several times is chosen more often.
+        """
+        right = self._right
+        part = self._part
+        law = self._laws[self._office]
+
+        yield self._find_priority_period(self._office).unmoved or right.filed_on, self._claim_priority
+        if right.kind is Kind.PATENT:
+            priority_date = (right.basis and right.basis.ranks_from) or right.filed_on
+            for months in (30, 31):
+                yield from [(add_term(priority_date, Term(months=months)), self._extend)] * 2
+        yield from ((licence.until - _DAY, self._license) for licence in right.licences if licence.until)
+        for tacit_part in right.tacit:
+            yield tacit_part.stays[0].since - _DAY, self._license
+
         if international := right.international:
             yield from [(international.independent_from - _DAY, self._attack_basis)] * 2
             yield international.expires_on - _DAY, self._renew
             yield (international.grace_until or international.expires_on) - _DAY, self._renew
-            losses = [one.decided_on for one in right.items.challenges if one.lost and one.decided_on]
-            for day in (*losses, *(fall.since for fall in (right.fall(self._today),) if fall)):
+            challenges = right.items.challenges
+            loss_days = [challenge.decided_on for challenge in challenges if challenge.lost and challenge.decided_on]
+            if fall := right.fall(self._today):
+                loss_days.append(fall.since)
+            for day in loss_days:
                 yield from [(add_term(day, Term(months=3)), self._transform)] * 3
-        if part is not None and part.is_live:
-            yield from self._periods_of(part, law.kinds[right.kind].renewal_opens)
 
-    def _periods_of(self, part: RegisterPart, opens: Term | None) -> Iterator[tuple[date, Ask]]:
-        right, law = self._right, self._laws[self._office]
-        for end, ask in (
+        if part is not None and part.is_live:
+            yield from self._list_deadlines_of_part(part, law.kinds[right.kind].renewal_opens)
+
+    def _list_deadlines_of_part(self, part: RegisterPart, renewal_opens: Term | None) -> Iterator[tuple[date, Ask]]:
+        """Yield the deadlines for opposition, renewal, refusal and challenges in the current office's register."""
+        right = self._right
+        law = self._laws[self._office]
+        for end, add_act in (
             (part.opposable_until, self._oppose),
             (part.expires_on, self._renew),
             (part.grace_until, self._renew),
         ):
             if end:
-                yield end - _DAY, ask
+                yield end - _DAY, add_act
         if part.opposable_until and GRANT in part.awaits:
             yield part.opposable_until - _DAY, self._examine
-        if part.expires_on and opens:
-            yield (
-                add_term(part.expires_on - _DAY, Term(-opens.years, -opens.months)) - opens.days * _DAY - _DAY,
-                self._renew,
-            )
+        if part.expires_on and renewal_opens:
+            first_day = add_term(part.expires_on - _DAY, Term(-renewal_opens.years, -renewal_opens.months))
+            first_day -= renewal_opens.days * _DAY
+            yield first_day - _DAY, self._renew
         if part.route in {"madrid", "hague"}:
-            yield add_term(part.filed_on, Term(months=law.value(f"{part.route}.refusal_months") or 12)), self._refuse
-        registered = protected_on(part)
-        uses = (use.day for use in right.items.uses)
+            refusal_months = law.value(f"{part.route}.refusal_months") or 12
+            yield add_term(part.filed_on, Term(months=refusal_months)), self._refuse
+
+        registered_on = protected_on(part)
         for ground, key in (("non-use", "after"), ("invalidity", "within"), ("title", "within")):
             period = law.value(f"registers.KIND.challenges.{ground}.{key}", right.kind)
-            starts = (
-                (registered, part.opposable_until and part.opposable_until - _DAY, *uses)
-                if key == "after"
-                else (registered,)
-            )
-            for start in filter(None, starts) if isinstance(period, Term) else ():
+            if not isinstance(period, Term):
+                continue
+            start_days: list[date | None] = [registered_on]
+            if ground == "non-use":
+                if part.opposable_until:
+                    start_days.append(part.opposable_until - _DAY)
+                start_days += (use.day for use in right.items.uses)
+            for start in filter(None, start_days):
                 yield add_term(start, period), partial(self._challenge, ground)
 
-    def _priority_period(self, office: OfficeId) -> Grounds:
-        """A kind without priority is claimed in the time of a patent."""
+    def _find_priority_period(self, office: OfficeId) -> Grounds:
+        """Find the period to claim the right's priority at an office. A kind that has none gets that of a patent."""
         right = self._right
         kind = right.kind if (right.kind, right.kind) in periods.PRIORITY else Kind.PATENT
         period = periods.to_claim_priority(kind, right.filed_on, kind, self._laws[office])
         assert period is not None, kind
         return period
 
-    def _jump(self, day: date) -> None:
+    def _jump_to(self, day: date) -> None:
+        """Move the calendar forward to this day. Do nothing if the day has come already."""
         while day > self._today:
             days = min((day - self._today).days, _LONGEST_JUMP_DAYS)
-            self._add("jump", steps.Jump(Term(days=days)))
-            self._received = self._today
+            self._add_step("jump", steps.Jump(Term(days=days)))
+            self._received_on = self._today
 
     # ---- acts ------------------------------------------------------------------------------------
 
     def _file(self, basis: str = "") -> None:
-        chance, earlier = self._chance, self._right
-        office = chance.choose([one for one in self._offices if one in self._core]) if basis else self._office
-        basis = basis or chance.choose(("", "", "priority_of", "priority_of", "transforms"))
-        kind, name = self._mostly([earlier.kind], _KINDS), RightId(f"told-{len(self._steps)}")
-        goods = (self._goods() or _GOODS) if kind is Kind.TRADE_MARK else ()
-        owner, words = (
-            self._owner() if basis or chance.happens(1, 2) else self._party(),
-            self._mostly(["TOLD"], ["OTHER"]),
-        )
-        act = steps.Register(name, kind, office, owner, words, goods)
-        self._add("register", with_fields(act, **{basis: earlier.id}) if basis else act)
-        if self._registers.right(name) is not None and chance.happens(1, 2):
-            self._name, self._office = name, office
+        """File a new right. `basis` is the field of the filing, if any, that refers to the current right."""
+        rng = self._rng
+        earlier_right = self._right
+        office = rng.choose(self._core_offices) if basis else self._office
+        basis = basis or rng.choose(("", "", "priority_of", "priority_of", "transforms"))
+        kind = self._choose_mostly([earlier_right.kind], _KINDS)
+        goods = (self._draw_goods() or _GOODS) if kind is Kind.TRADE_MARK else ()
+        owner = self._draw_owner() if basis or rng.happens(1, 2) else self._draw_party()
+        words = self._choose_mostly(["TOLD"], ["OTHER"])
 
-    def _claim(self) -> None:
+        right_id = RightId(f"told-{len(self._steps)}")
+        filing = steps.Register(right_id, kind, office, owner, words, goods)
+        if basis:
+            filing = with_fields(filing, **{basis: earlier_right.id})
+        self._add_step("register", filing)
+        if self._registers.right(right_id) is not None and rng.happens(1, 2):
+            self._focus_on(right_id, office)
+
+    def _claim_priority(self) -> None:
         self._file("priority_of")
 
     def _transform(self) -> None:
         self._file("transforms")
 
     def _extend(self) -> None:
-        chance, right = self._chance, self._right
-        live = {right.origin, *(part.office for part in right.live_parts(self._today))}
-        others = [one for one in self._offices if one not in live]
-        to = tuple(sorted({self._mostly(others, self._offices) for _ in range(chance.between(1, 3))}))
-        route = self._mostly(("", "", "", "direct"), ("madrid", "pct", "hague"))
-        office = self._mostly([right.origin], [self._office])
-        self._add("extend", steps.Extend(right.id, office, to, route, claims_priority=len(to) == 1))
+        right = self._right
+        covered_offices = {right.origin, *(part.office for part in right.live_parts(self._today))}
+        new_offices = [office for office in self._offices if office not in covered_offices]
+        count = self._rng.between(1, 3)
+        designated = tuple(sorted({self._choose_mostly(new_offices, self._offices) for _ in range(count)}))
+        route = self._choose_mostly(("", "", "", "direct"), ("madrid", "pct", "hague"))
+        office = self._choose_mostly([right.origin], [self._office])
+        extension = steps.Extend(right.id, office, designated, route, claims_priority=len(designated) == 1)
+        self._add_step("extend", extension)
 
     def _assign(self) -> None:
-        chance, seller, (office, ordered) = self._chance, self._owner(), self._orderer()
-        share = self._mostly([self._right.title.share_of(seller) or Fraction(1)] * 2 + [Fraction(1, 3)], [Fraction(1)])
-        act = steps.Assign(
-            self._name, office, seller, self._other(seller), share, self._goods() if chance.happens(1, 3) else (),
-            signed=self._signed(), consent=self._consent(), ordered=ordered,
-            territory=self._territory()[:1] if chance.happens(1, 10) else (),
-        )  # fmt: skip
-        self._add("assign", act)
+        rng = self._rng
+        seller = self._draw_owner()
+        signer, is_ordered = self._draw_signer_and_order()
+        sellers_share = self._right.title.share_of(seller) or Fraction(1)
+        share = self._choose_mostly([sellers_share, sellers_share, Fraction(1, 3)], [Fraction(1)])
+        buyer = self._draw_counterparty(seller)
+        goods = self._draw_goods() if rng.happens(1, 3) else ()
+        assignment = steps.Assign(
+            self._right_id,
+            signer,
+            seller,
+            buyer,
+            share,
+            goods,
+            signed=self._draw_signing_date(),
+            consent=self._draw_consent(),
+            ordered=is_ordered,
+            territory=self._draw_territory()[:1] if rng.happens(1, 10) else (),
+        )
+        self._add_step("assign", assignment)
 
-    def _rival_sale(self) -> None:
-        """The owner sells twice. The older contract may come second, and either buyer may know of the other."""
-        chance, seller = self._chance, self._owner()
-        buyers = chance.sample([party for party in _PARTIES if party != seller], 2)
-        days = [self._today - days * _DAY for days in chance.sample((1, 10, 40, 89, 92, 120), 2)]
-        for buyer, signed in zip(buyers, days, strict=True):
-            knew = self._steps[-1].id if buyer == buyers[1] and chance.happens(1, 2) else ""
-            self._add("assign", steps.Assign(self._name, self._office, seller, buyer, signed=signed, knew_of=knew))
+    def _sell_twice(self) -> None:
+        """Sell the right to two buyers. The older contract may come second, and that buyer may know of the first."""
+        rng = self._rng
+        seller = self._draw_owner()
+        buyers = rng.sample([party for party in _PARTIES if party != seller], 2)
+        signing_dates = [self._today - days * _DAY for days in rng.sample((1, 10, 40, 89, 92, 120), 2)]
+        for buyer, signed_on in zip(buyers, signing_dates, strict=True):
+            knew_of = self._steps[-1].id if buyer == buyers[1] and rng.happens(1, 2) else ""
+            assignment = steps.Assign(self._right_id, self._office, seller, buyer, signed=signed_on, knew_of=knew_of)
+            self._add_step("assign", assignment)
 
     def _license(self) -> None:
-        chance, (office, ordered), held = self._chance, self._orderer(), self._licensees()
-        if held and chance.happens(1, 5):
-            self._add("end-licence", steps.OfHolder(self._name, self._office, self._party(*held)))
+        """Grant a licence or a sub-licence, or end a licence."""
+        rng = self._rng
+        signer, is_ordered = self._draw_signer_and_order()
+        licensees = self._list_licensees()
+        if licensees and rng.happens(1, 5):
+            self._add_step("end-licence", steps.OfHolder(self._right_id, self._office, self._draw_party(*licensees)))
             return
-        licensor = self._party(*held) if held and chance.happens(1, 2) else self._owner()
-        act = steps.License(
-            self._name, office, licensor, self._other(licensor), self._territory(),
-            chance.happens(1, 3), chance.choose(_LICENCE_TERMS), chance.happens(1, 2), self._goods(), self._signed(),
-            consent=self._consent(), ordered=ordered,
+
+        licensor = self._draw_party(*licensees) if licensees and rng.happens(1, 2) else self._draw_owner()
+        licensee = self._draw_counterparty(licensor)
+        territory = self._draw_territory()
+        is_exclusive = rng.happens(1, 3)
+        term = rng.choose(_LICENCE_TERMS)
+        may_sublicense = rng.happens(1, 2)
+        goods = self._draw_goods()
+        signed_on = self._draw_signing_date()
+        licence = steps.License(
+            self._right_id, signer, licensor, licensee, territory, is_exclusive, term, may_sublicense, goods, signed_on,
+            consent=self._draw_consent(), ordered=is_ordered,
         )  # fmt: skip
-        self._add("license", act)
+        self._add_step("license", licence)
 
     def _pledge(self) -> None:
-        (office, ordered), earlier = self._orderer(), [one.id for one in self._steps if one.verb == "pledge"]
-        knew = earlier[-1] if earlier and self._chance.happens(1, 2) else ""
-        terms = (self._goods(), self._signed(), self._consent(), knew, ordered)
-        self._add("pledge", steps.Pledge(self._name, office, self._owner(), self._party(), *terms))
+        signer, is_ordered = self._draw_signer_and_order()
+        earlier_pledges = [step.id for step in self._steps if step.verb == "pledge"]
+        knew_of = earlier_pledges[-1] if earlier_pledges and self._rng.happens(1, 2) else ""
+        goods = self._draw_goods()
+        signed_on = self._draw_signing_date()
+        consent = self._draw_consent()
+        owner = self._draw_owner()
+        creditor = self._draw_party()
+        pledge = steps.Pledge(self._right_id, signer, owner, creditor, goods, signed_on, consent, knew_of, is_ordered)
+        self._add_step("pledge", pledge)
 
     def _seize(self) -> None:
-        if self._chance.happens(1, 2):
-            self._add("seize", steps.OfHolder(self._name, self._signer(), self._party()))
+        """Record a seizure of the right, or the insolvency of an owner."""
+        is_seizure = self._rng.happens(1, 2)
+        signer = self._draw_signer()
+        if is_seizure:
+            self._add_step("seize", steps.OfHolder(self._right_id, signer, self._draw_party()))
         else:
-            self._add("insolvency", steps.Insolvency(self._name, self._signer(), self._owner(), self._party()))
+            insolvency = steps.Insolvency(self._right_id, signer, self._draw_owner(), self._draw_party())
+            self._add_step("insolvency", insolvency)
 
     def _discharge(self) -> None:
-        holders = [one.holder for one in self._right.items.interests if one.ended_on is None]
+        """Discharge an interest in the right. If there is none, pledge the right instead."""
+        holders = [interest.holder for interest in self._right.items.interests if interest.ended_on is None]
         if holders:
-            self._add("discharge", steps.OfHolder(self._name, self._signer(), self._party(*holders)))
+            self._add_step("discharge", steps.OfHolder(self._right_id, self._draw_signer(), self._draw_party(*holders)))
         else:
             self._pledge()
 
     def _freeze(self) -> None:
+        """Freeze or unfreeze the right. One time in four, it is in that state already."""
         is_frozen = self._part is not None and bool(self._part.frozen_by)
-        verb = "unfreeze" if is_frozen != self._chance.happens(1, 4) else "freeze"
-        self._add(verb, steps.Simple(self._name, self._signer()))
+        is_redundant = self._rng.happens(1, 4)
+        verb = "unfreeze" if is_frozen != is_redundant else "freeze"
+        self._add_step(verb, steps.Simple(self._right_id, self._draw_signer()))
 
     def _surrender(self) -> None:
-        (office, ordered), by = self._orderer(), self._owner() if self._chance.happens(2, 3) else None
-        goods = self._goods() or self._goods()
-        self._add("surrender", steps.Simple(self._name, office, "", by, goods, self._consent(), ordered))
+        signer, is_ordered = self._draw_signer_and_order()
+        requester = self._draw_owner() if self._rng.happens(2, 3) else None
+        goods = self._draw_goods() or self._draw_goods()  # a second try makes a partial surrender more likely
+        surrender = steps.Simple(
+            self._right_id, signer, by=requester, part_of=goods, consent=self._draw_consent(), ordered=is_ordered
+        )
+        self._add_step("surrender", surrender)
 
     def _oppose(self) -> None:
-        self._add("oppose", steps.Simple(self._name, self._office, by=self._party(), part_of=self._goods()))
+        opposition = steps.Simple(self._right_id, self._office, by=self._draw_party(), part_of=self._draw_goods())
+        self._add_step("oppose", opposition)
 
     def _challenge(self, ground: str = "") -> None:
-        ground = ground or self._chance.choose(("opposition", "non-use", "invalidity", "title"))
-        act = steps.Challenge(self._name, self._office, self._party(), ground, self._goods())
-        self._add("challenge", with_fields(act, absolute=ground == "invalidity" and self._chance.happens(1, 3)))
+        ground = ground or self._rng.choose(("opposition", "non-use", "invalidity", "title"))
+        challenge = steps.Challenge(self._right_id, self._office, self._draw_party(), ground, self._draw_goods())
+        is_absolute = ground == "invalidity" and self._rng.happens(1, 3)
+        self._add_step("challenge", with_fields(challenge, absolute=is_absolute))
 
     def _attack_basis(self) -> None:
+        """Surrender or challenge the right at its office of origin, on which an international registration depends."""
         if self._right.origin in self._core:
             self._office = self._right.origin
-        if self._chance.happens(1, 2):
+        if self._rng.happens(1, 2):
             self._surrender()
         else:
             self._challenge("invalidity")
 
     def _decide(self) -> None:
-        chance, known = self._chance, [one.reference for one in self._right.items.challenges]
+        rng = self._rng
+        all_challenges = [challenge.reference for challenge in self._right.items.challenges]
         # A scenario file cannot name a challenge that a right has inherited.
-        named = self._mostly(self._pending, known) if "/" not in self._name and chance.happens(2, 3) else ""
-        goods = self._goods() if chance.happens(1, 2) else ()
-        self._add("decide", steps.Decide(self._name, self._signer(), chance.happens(1, 2), "", named, goods))
+        names_challenge = "/" not in self._right_id and rng.happens(2, 3)
+        reference = self._choose_mostly(self._pending_challenges, all_challenges) if names_challenge else ""
+        goods = self._draw_goods() if rng.happens(1, 2) else ()
+        decision = steps.Decide(
+            self._right_id, self._draw_signer(), upheld=rng.happens(1, 2), challenge=reference, part_of=goods
+        )
+        self._add_step("decide", decision)
 
     def _use(self) -> None:
-        by = self._chance.choose((None, self._owner(), self._party(*self._licensees())))
-        self._add("use", steps.Use(self._name, self._office, by, self._goods(), self._signed()))
+        user = self._rng.choose((None, self._draw_owner(), self._draw_party(*self._list_licensees())))
+        use = steps.Use(self._right_id, self._office, user, self._draw_goods(), self._draw_signing_date())
+        self._add_step("use", use)
 
     def _refuse(self) -> None:
-        self._add("refuse", steps.Examine(self._name, self._office, self._goods() or self._goods()))
+        goods = self._draw_goods() or self._draw_goods()  # a second try makes a partial refusal more likely
+        self._add_step("refuse", steps.Examine(self._right_id, self._office, goods))
 
     def _examine(self) -> None:
-        roll = self._chance.below(6)
+        """Grant or refuse the right, or decide on it."""
+        roll = self._rng.below(6)
         part = self._part
-        # A grant makes the office wait for it from the filing on, which these registers cannot foresee.
-        is_foreseen = not self._restores or (part and (part.state is State.EXAMINATION or GRANT in part.awaits))
-        if roll < 3 and (is_foreseen or self._chance.happens(1, 8)):
-            self._add("grant", steps.Examine(self._name, self._office))
+        awaits_grant = part is not None and (part.state is State.EXAMINATION or GRANT in part.awaits)
+        # A grant makes the office wait for it from the filing on, which the story's own registers cannot foresee.
+        is_foreseen = not self._has_restoration or awaits_grant
+        if roll < 3 and (is_foreseen or self._rng.happens(1, 8)):
+            self._add_step("grant", steps.Examine(self._right_id, self._office))
         elif roll < 4:
-            self._add("decide", steps.Decide(self._name, self._office, self._chance.happens(1, 3)))
+            self._add_step("decide", steps.Decide(self._right_id, self._office, upheld=self._rng.happens(1, 3)))
         else:
             self._refuse()
 
     def _renew(self) -> None:
+        """Renew the right at the current office, or at the one that keeps its international registration."""
         international = self._right.international
         keeper = international.keeper if international and international.keeper in self._core else self._office
-        self._add("renew", steps.Simple(self._name, self._chance.choose((keeper, self._office))))
+        self._add_step("renew", steps.Simple(self._right_id, self._rng.choose((keeper, self._office))))
 
-    def _royalty_abroad(self) -> None:
-        """One royalty covers several offices, at which the right ends on different days."""
-        others = tuple(one for one in self._offices if one != self._office and one in self._core)
-        self._add("extend", steps.Extend(self._name, self._office, others[:2] or (self._office,), "direct"))
-        offices = [part.office for part in self._right.live_parts(self._today) if part.office in self._core]
-        self._royalty(offices)
-        for office in self._chance.sample(offices, len(offices))[self._chance.below(2) :]:
-            self._jump(self._today + self._chance.between(20, 200) * _DAY)
-            self._add("surrender", steps.Simple(self._name, office, consent=self._consent()))
+    def _license_abroad_for_royalty(self) -> None:
+        """License the right for one royalty at several offices, and then surrender it there on different days."""
+        rng = self._rng
+        other_offices = tuple(office for office in self._core_offices if office != self._office)
+        designated = other_offices[:2] or (self._office,)
+        self._add_step("extend", steps.Extend(self._right_id, self._office, designated, "direct"))
+        live_offices = self._list_live_core_offices(self._right)
+        self._license_for_royalty(live_offices)
 
-    def _royalty(self, offices: Sequence[OfficeId] = ()) -> None:
-        chance, licensor = self._chance, self._owner()
-        if chance.happens(1, 3):
-            self._add("assign", steps.Assign(self._name, self._office, licensor, self._other(licensor), Fraction(1, 3)))
-        every = chance.choose((Term(months=1), Term(months=3), Term(years=1), Term(days=45)))
-        shared, after_end = chance.choose((None, None, True, False)), chance.choose((None, Term(years=1)))
-        royalty = Royalty(Money(1_000, "USD"), every, shared, after_end)
-        act = steps.License(self._name, self._office, licensor, self._other(licensor), (*offices,) or (self._office,))
-        term = chance.choose((None, None, None, Term(years=4)))
-        self._add("license", with_fields(act, term=term, consent=self._consent(), royalty=royalty))
+        shuffled_offices = rng.sample(live_offices, len(live_offices))
+        spared_count = rng.below(2)
+        for office in shuffled_offices[spared_count:]:
+            self._jump_to(self._today + rng.between(20, 200) * _DAY)
+            self._add_step("surrender", steps.Simple(self._right_id, office, consent=self._draw_consent()))
 
-    def _accounts(self) -> list[Account]:
-        return [
-            one for one in self._registers.accounts(self._name, self._office, self._today) if one.right == self._name
-        ]
+    def _license_for_royalty(self, offices: Sequence[OfficeId] = ()) -> None:
+        """License the right at these offices, or else at the current one. Sometimes add a co-owner first."""
+        rng = self._rng
+        licensor = self._draw_owner()
+        if rng.happens(1, 3):
+            buyer = self._draw_counterparty(licensor)
+            self._add_step("assign", steps.Assign(self._right_id, self._office, licensor, buyer, Fraction(1, 3)))
+
+        interval = rng.choose((Term(months=1), Term(months=3), Term(years=1), Term(days=45)))
+        is_shared = rng.choose((None, None, True, False))
+        after_end = rng.choose((None, Term(years=1)))
+        royalty = Royalty(Money(1_000, "USD"), interval, is_shared, after_end)
+
+        territory = tuple(offices) or (self._office,)
+        licence = steps.License(self._right_id, self._office, licensor, self._draw_counterparty(licensor), territory)
+        term = rng.choose((None, None, None, Term(years=4)))
+        self._add_step("license", with_fields(licence, term=term, consent=self._draw_consent(), royalty=royalty))
+
+    def _list_accounts(self) -> list[Account]:
+        accounts = self._registers.accounts(self._right_id, self._office, self._today)
+        return [account for account in accounts if account.right == self._right_id]
 
     def _pay_when_due(self) -> None:
-        """Pay on one of the days of an instalment, or beside it."""
-        accounts = sorted((one for one in self._accounts() if one.due_on), key=lambda one: one.last_day or date.max)
+        """Pay an instalment on a day on which one of its periods begins or ends, or one day before or after."""
+        accounts = [account for account in self._list_accounts() if account.due_on]
         if not accounts:
             self._pay()
             return
-        chance = self._chance
-        account = accounts[0] if chance.happens(2, 3) else chance.choose(accounts)
-        due = account.due_on or self._today
-        opens = (add_term(due, Term(months=-months)) for months in (3, 6, 12))
-        day = chance.choose((due, chance.choose(tuple(opens)), account.plain_until or due, account.last_day or due))
-        self._jump(day + chance.choose((-1, 0, 0, 0, 1, 1)) * _DAY)
+
+        rng = self._rng
+        accounts.sort(key=lambda account: account.last_day or date.max)
+        account = accounts[0] if rng.happens(2, 3) else rng.choose(accounts)
+        due_on = account.due_on or self._today
+        early_day = rng.choose([add_term(due_on, Term(months=-months)) for months in (3, 6, 12)])
+        day = rng.choose((due_on, early_day, account.plain_until or due_on, account.last_day or due_on))
+        self._jump_to(day + rng.choose((-1, 0, 0, 0, 1, 1)) * _DAY)
         self._pay(account)
 
     def _pay(self, account: Account | None = None) -> None:
-        """What is due, with or without the surcharge, or one unit less."""
-        chance, accounts = self._chance, self._accounts()
-        account = account or (chance.choose(accounts) if accounts and chance.happens(2, 3) else None)
-        act = steps.Pay(self._name, self._office, account.duty if account else chance.choose(_FEES), self._owner())
-        if account and account.duty == ROYALTY:
-            act = with_fields(act, by=account.debtors[0])
-        if account and account.amount and account.currency and chance.happens(2, 3):
-            amount = account.amount + chance.choose((0, account.surcharge or 0)) - chance.choose((0, 0, 0, 1))
-            act = with_fields(act, amount=Money(amount, account.currency))
-        self._add("pay", act)
+        """Pay what is due, with or without the surcharge, or one unit less."""
+        rng = self._rng
+        accounts = self._list_accounts()
+        if account is None and accounts and rng.happens(2, 3):
+            account = rng.choose(accounts)
+        if account is None:
+            self._add_step("pay", steps.Pay(self._right_id, self._office, rng.choose(_FEES), self._draw_owner()))
+            return
 
-    def _keep_up(self) -> None:
-        due = [office for office in self._right.unrecorded_at if office in self._core]
-        verb = self._chance.choose(("renew", "correct", *["record"] * (6 if due else 1)))
-        self._add(verb, steps.Simple(self._name, self._mostly(due, [self._office])))
+        payment = steps.Pay(self._right_id, self._office, account.duty, self._draw_owner())
+        if account.duty == ROYALTY:
+            payment = with_fields(payment, by=account.debtors[0])
+        if account.amount and account.currency and rng.happens(2, 3):
+            surcharge = rng.choose((0, account.surcharge or 0))
+            shortfall = rng.choose((0, 0, 0, 1))
+            payment = with_fields(payment, amount=Money(account.amount + surcharge - shortfall, account.currency))
+        self._add_step("pay", payment)
+
+    def _maintain(self) -> None:
+        """Renew the right, correct an entry or, mostly where one is outstanding, record a change of owner."""
+        unrecorded_at = [office for office in self._right.unrecorded_at if office in self._core]
+        recordal_weight = 6 if unrecorded_at else 1
+        verb = self._rng.choose(("renew", "correct", *["record"] * recordal_weight))
+        self._add_step(verb, steps.Simple(self._right_id, self._choose_mostly(unrecorded_at, [self._office])))
 
     def _certify(self) -> None:
-        chance = self._chance
-        if self._certificates and chance.happens(1, 2):
-            self._add("verify", steps.Verify(chance.choose(self._certificates), self._office))
+        """Issue a certificate of the right or of a batch of goods, or verify an earlier certificate."""
+        rng = self._rng
+        if self._certificates and rng.happens(1, 2):
+            self._add_step("verify", steps.Verify(rng.choose(self._certificates), self._office))
             return
-        act = steps.Certify(self._name, self._home)
-        if chance.happens(1, 2):
-            by = self._party(*(one.holder for one in self._right.goods)) if self._right.goods else self._owner()
-            act = steps.Certify(self._name, self._home, "batch", self._party(), by)
-        self._add("certify", act)
+
+        if rng.happens(1, 2):
+            holders = [batch.holder for batch in self._right.goods]
+            requester = self._draw_party(*holders) if holders else self._draw_owner()
+            act = steps.Certify(self._right_id, self._home, "batch", self._draw_party(), requester)
+        else:
+            act = steps.Certify(self._right_id, self._home)
+        self._add_step("certify", act)
         self._certificates.append(self._steps[-1].id)
 
     # ---- acts since 2027-02 ----------------------------------------------------------------------
 
     def _lapse(self) -> None:
         """Miss the next fee or renewal, and ask for restoration: soon, or at the end of its window."""
-        if (part := self._part) and part.is_live:
-            ends = (part.lapse.day if part.lapse else None, part.grace_until or part.expires_on)
-            self._jump(min(filter(None, ends), default=self._today) + self._chance.choose((-1, 0, 0, 1, 20)) * _DAY)
-        case = with_fields(self._registers.case(self._office, self._right.history[-1]), today=self._today)
-        self._restore_within(restoration.restore(case, self._right, self._part).grounds if self._part else None)
+        part = self._part
+        if part is not None and part.is_live:
+            end_days = (part.lapse.day if part.lapse else None, part.grace_until or part.expires_on)
+            first_end = min(filter(None, end_days), default=self._today)
+            self._jump_to(first_end + self._rng.choose((-1, 0, 0, 1, 20)) * _DAY)
 
-    def _late_claim(self) -> None:
+        case = with_fields(self._registers.case(self._office, self._right.history[-1]), today=self._today)
+        window = restoration.restore(case, self._right, self._part).grounds if self._part else None
+        self._restore_within(window)
+
+    def _claim_too_late(self) -> None:
         """Claim a priority after its period, and ask for its restoration."""
-        chance, office = self._chance, self._chance.choose([one for one in self._offices if one in self._core])
-        if self._priority_period(office).is_over(self._today):
+        rng = self._rng
+        office = rng.choose(self._core_offices)
+        if self._find_priority_period(office).is_over(self._today):
             self._file_again(self._office, words=f"TOLD {len(self._steps)}")
-        missed, law = self._priority_period(office), self._laws[office]
-        to_file, to_ask = (periods.to_restore_priority(missed, key, law) for key in ("priority", "priority_request"))
-        last = chance.choose([day for day in (missed.last_day, to_file.unmoved, to_file.last_day) if day])
-        self._jump(last + chance.choose((0, 1, 1, -20)) * _DAY)
-        self._file_again(office, priority_of=self._name)
-        self._restore_within(to_ask if to_ask.stated else to_file)
+
+        missed_period = self._find_priority_period(office)
+        law = self._laws[office]
+        filing_period = periods.to_restore_priority(missed_period, "priority", law)
+        request_period = periods.to_restore_priority(missed_period, "priority_request", law)
+        last_days = [day for day in (missed_period.last_day, filing_period.unmoved, filing_period.last_day) if day]
+        self._jump_to(rng.choose(last_days) + rng.choose((0, 1, 1, -20)) * _DAY)
+        self._file_again(office, priority_of=self._right_id)
+        self._restore_within(request_period if request_period.stated else filing_period)
 
     def _restore_within(self, window: Grounds | None) -> None:
-        if window and window.unmoved and self._chance.happens(2, 3):
-            self._ask_around(window.unmoved, self._restore)
+        """Ask for restoration, mostly around the end of this window if it has one."""
+        if window and window.unmoved and self._rng.happens(2, 3):
+            self._act_around(window.unmoved, self._restore)
         else:
-            self._jump(self._today + self._chance.choose((0, 0, 0, 30, 400, 4_000)) * _DAY)
+            self._jump_to(self._today + self._rng.choose((0, 0, 0, 30, 400, 4_000)) * _DAY)
             self._restore()
 
     def _restore(self) -> None:
-        self._add("restore", steps.Simple(self._name, self._mostly([self._office], [self._signer()])))
+        signer = self._choose_mostly([self._office], [self._draw_signer()])
+        self._add_step("restore", steps.Simple(self._right_id, signer))
 
-    def _second_application(self) -> None:
+    def _file_second_application(self) -> None:
         """File the same words again, perhaps after the first filing has ended, and claim priority from the second."""
-        chance, offices = self._chance, [one for one in self._offices if one in self._core]
-        if chance.happens(1, 2):
+        rng = self._rng
+        if rng.happens(1, 2):
             self._file_again(self._office, words=f"TOLD {len(self._steps)}")
-        for act in chance.sample((self._surrender, self._refuse, self._extend, self._claim), chance.below(3)):
-            act()
-        self._jump(self._today + chance.choose((0, 1, 30)) * _DAY)
-        self._file_again(chance.choose((self._office, chance.choose(offices))))
-        self._jump(self._today + chance.below(100) * _DAY)
-        if chance.happens(1, 4):
+        for add_act in rng.sample((self._surrender, self._refuse, self._extend, self._claim_priority), rng.below(3)):
+            add_act()
+
+        self._jump_to(self._today + rng.choose((0, 1, 30)) * _DAY)
+        self._file_again(rng.choose((self._office, rng.choose(self._core_offices))))
+        self._jump_to(self._today + rng.below(100) * _DAY)
+        if rng.happens(1, 4):
             self._extend()
         else:
-            self._file_again(chance.choose(offices), priority_of=self._name)
+            self._file_again(rng.choose(self._core_offices), priority_of=self._right_id)
 
-    def _file_again(self, office: OfficeId, **other: object) -> None:
-        """An owner files the same subject, and the story goes on with that right."""
-        right, name = self._right, RightId(f"told-{len(self._steps)}")
-        kind = self._mostly([right.kind], (Kind.PATENT, Kind.UTILITY_MODEL))
-        goods = (self._goods() or _GOODS) if kind is Kind.TRADE_MARK else ()
-        self._add(
-            "register", with_fields(steps.Register(name, kind, office, self._owner(), right.words, goods), **other)
-        )
-        if self._registers.right(name) is not None:
-            self._name, self._office = name, office
+    def _file_again(self, office: OfficeId, **overrides: object) -> None:
+        """Let an owner file the same subject matter, and go on with that right."""
+        earlier_right = self._right
+        right_id = RightId(f"told-{len(self._steps)}")
+        kind = self._choose_mostly([earlier_right.kind], (Kind.PATENT, Kind.UTILITY_MODEL))
+        goods = (self._draw_goods() or _GOODS) if kind is Kind.TRADE_MARK else ()
+        filing = steps.Register(right_id, kind, office, self._draw_owner(), earlier_right.words, goods)
+        self._add_step("register", with_fields(filing, **overrides))
+        if self._registers.right(right_id) is not None:
+            self._focus_on(right_id, office)
 
-    def _await(self, act: steps.Register | steps.Extend) -> None:
+    def _defer_publication_or_grant(self, act: steps.Register | steps.Extend) -> None:
         """Let some of the offices that get the right publish or grant it in a later step."""
         offices = act.to if isinstance(act, steps.Extend) else (act.at_office,)
         for office, verb in product(offices, (ADVERTISE, GRANT)):
-            if office in self._core and "/" not in act.right and self._chance.happens(1, 3):
-                self._awaited.append(Step("", verb, steps.Examine(act.right, office), 0, None, "final", "", "", 0))
+            if office in self._core and "/" not in act.right and self._rng.happens(1, 3):
+                step = Step("", verb, steps.Examine(act.right, office), 0, None, "final", "", "", 0)
+                self._awaited_steps.append(step)
 
-    def _end_waiting(self) -> None:
-        step = self._awaited.pop(self._chance.below(len(self._awaited)))
-        if self._registers.right(RightId(step.right)) is not None:
-            self._name, self._office = RightId(step.right), step.office
-            self._jump(self._today + self._chance.choose((0, 0, 1, 70, 100, 600)) * _DAY)
-        self._add(step.verb, steps.Examine(RightId(step.right), step.office))
+    def _add_awaited_step(self) -> None:
+        """Add one of the deferred publications and grants."""
+        step = self._awaited_steps.pop(self._rng.below(len(self._awaited_steps)))
+        right_id = RightId(step.right)
+        if self._registers.right(right_id) is not None:
+            self._focus_on(right_id, step.office)
+            self._jump_to(self._today + self._rng.choose((0, 0, 1, 70, 100, 600)) * _DAY)
+        self._add_step(step.verb, steps.Examine(right_id, step.office))
 
     # ---- steps -----------------------------------------------------------------------------------
 
-    def _add(self, verb: str, act: Told, text: steps.Confidential | None = None) -> None:
-        """Append a step that waits for the one before, but not for the answer of an office that may stay down."""
-        before, received = self._steps[-1] if self._steps else None, None
+    def _add_step(self, verb: str, act: Told, text: steps.Confidential | None = None) -> None:
+        """Append and execute a step.
+
+        It waits for the step before it, but not for the response of an office that may stay down.
+        """
+        step_id = f"told-{len(self._steps)}-{verb}"
         has_entry = WORDS[verb].action is not None
-        if has_entry and before is not None and text is None:
-            is_late = self._received == self._today and self._chance.happens(1, 15)
-            day = self._today - self._chance.choose((1, 5, 14, 15)) * _DAY if is_late else self._received
-            received, self._received = day if day < self._today else None, self._today
-        may_hang = before is not None and isinstance(before.act, steps.Extend) and set(before.act.to) - set(self._core)
-        step = Step(
-            f"told-{len(self._steps)}-{verb}", verb, act, None if before else 0, before.id if before else None,
-            "accepted" if may_hang else "final", "", "", 0, text, received_on=received,
-        )  # fmt: skip
-        if self._states_days and isinstance(act, steps.Register | steps.Extend):
-            self._await(act)
+        if not self._steps:
+            step = Step(step_id, verb, act, 0, None, "final", "", "", 0, text)
+        else:
+            previous = self._steps[-1]
+            received_on = self._take_receipt_date() if has_entry and text is None else None
+            may_hang = isinstance(previous.act, steps.Extend) and not set(previous.act.to).issubset(self._core)
+            step = Step(
+                step_id, verb, act, None, previous.id, "accepted" if may_hang else "final", "", "", 0, text,
+                received_on=received_on,
+            )  # fmt: skip
+
+        if self._has_stated_days and isinstance(act, steps.Register | steps.Extend):
+            self._defer_publication_or_grant(act)
         self._steps.append(step)
+
         if isinstance(act, steps.Register | steps.Extend | steps.Assign):
-            own = [one for one in (*self._awaited, *self._steps) if one.right == step.right]
-            step = with_stated_facts(own, self._law, self._outsiders)[-1]
-        self._alone.take(step)
+            known_steps = (*self._awaited_steps, *self._steps)
+            steps_on_right = [known_step for known_step in known_steps if known_step.right == step.right]
+            step = with_stated_facts(steps_on_right, self._edition, self._outsiders)[-1]
+        self._executor.take(step)
+
+    def _take_receipt_date(self) -> date | None:
+        """Return the day on which the next request was received, or None for today. Reset that day to today.
+
+        One request in fifteen that has no earlier day gets one at random.
+        """
+        received_on = self._received_on
+        if received_on == self._today and self._rng.happens(1, 15):
+            received_on = self._today - self._rng.choose((1, 5, 14, 15)) * _DAY
+        self._received_on = self._today
+        return received_on if received_on < self._today else None

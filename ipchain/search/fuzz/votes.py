@@ -39,91 +39,92 @@ from ipchain.scenario.sections.governance import Governance, with_others
 from ipchain.scenario.sections.steps import Certify, Propose, Register, RotateKey, Step, Verify, Vote
 
 _QUOTAS: Final = (Fraction(1, 3), Fraction(1, 2), Fraction(2, 3), Fraction(3, 4), Fraction(1))
-_MOST_MOTIONS: Final = 6
+_MAX_MOTIONS: Final = 6
 
 
 def proposal(name: str, office: OfficeId, content: Content, at_us: Micros, open_for_us: Micros = 0) -> Step:
-    """A step that proposes this; the motion is called like the step."""
+    """Build a step that proposes a motion. The motion has the name of the step."""
     return Step(name, "propose", Propose(office, content, open_for_us), at_us, None, "final", "", "", 0)
 
 
-def ballots(name: str, motion: str, cast: tuple[tuple[OfficeId, Choice], ...], at_us: Micros) -> Step:
-    """A step in which these offices vote on a motion."""
-    return Step(name, "vote", Vote(motion, cast), at_us, None, "final", "", "", 0)
+def ballots(name: str, motion: str, choices: tuple[tuple[OfficeId, Choice], ...], at_us: Micros) -> Step:
+    """Build a step in which offices vote on a motion."""
+    return Step(name, "vote", Vote(motion, choices), at_us, None, "final", "", "", 0)
 
 
-def with_motions(scenario: Scenario, chance: RandomStream, until_us: Micros, spared: OfficeId) -> Scenario:
-    """The scenario with a drawn constitution, and drawn motions and ballots before `until_us`, none against `spared`.
+def with_motions(scenario: Scenario, rng: RandomStream, until_us: Micros, spared: OfficeId) -> Scenario:
+    """Add a random constitution, and random motions and ballots before `until_us`. No motion is against `spared`.
 
-    Votes last up to half of that time, so that many of them end, one way or another, before it is over.
+    A vote lasts up to half of that time, so that many are decided or expire before it is over.
     """
     offices = scenario.consensus.members
-    longest_us = until_us // 2
+    max_period_us = until_us // 2
     steps: list[Step] = []
-    for number in range(chance.between(1, _MOST_MOTIONS)):
+    for number in range(rng.between(1, _MAX_MOTIONS)):
         name = f"motion-{number}"
-        at_us = chance.below(until_us)
-        open_for_us = chance.between(1, longest_us // MILLISECOND) * MILLISECOND
-        content = _content(chance, tuple(office for office in offices if office != spared), longest_us)
-        steps.append(proposal(name, chance.choose(offices), content, at_us, open_for_us))
-        for turn in range(chance.between(1, 3)):
-            voters = tuple(sorted(chance.sample(offices, chance.between(1, len(offices)))))
-            cast = tuple((office, _choice(chance)) for office in voters)
-            # Mostly within the time, sometimes after its end.
-            cast_us = at_us + chance.below(open_for_us + open_for_us // 2 + longest_us // 10)
-            steps.append(ballots(f"{name}-ballots-{turn}", name, cast, min(cast_us, until_us)))
-    constitution = _constitution(chance, offices, longest_us)
+        at_us = rng.below(until_us)
+        open_for_us = rng.between(1, max_period_us // MILLISECOND) * MILLISECOND
+        content = _draw_motion(rng, tuple(office for office in offices if office != spared), max_period_us)
+        steps.append(proposal(name, rng.choose(offices), content, at_us, open_for_us))
+        for turn in range(rng.between(1, 3)):
+            voters = tuple(sorted(rng.sample(offices, rng.between(1, len(offices)))))
+            choices = tuple((office, _draw_choice(rng)) for office in voters)
+            # Mostly within the voting period, sometimes after its end.
+            cast_us = at_us + rng.below(open_for_us + open_for_us // 2 + max_period_us // 10)
+            steps.append(ballots(f"{name}-ballots-{turn}", name, choices, min(cast_us, until_us)))
+    constitution = _draw_constitution(rng, offices, max_period_us)
     governance = Governance(MODEL_NAMES[type(constitution.model)], constitution)
     return replace(scenario, governance=governance, steps=(*scenario.steps, *steps))
 
 
-def _choice(chance: RandomStream) -> Choice:
-    """Yes for the most part, so that something is adopted now and then."""
-    return "yes" if chance.happens(3, 5) else chance.choose(CHOICES)
+def _draw_choice(rng: RandomStream) -> Choice:
+    """Draw a ballot: mostly yes, so that some motions are adopted."""
+    return "yes" if rng.happens(3, 5) else rng.choose(CHOICES)
 
 
-def _content(chance: RandomStream, offices: tuple[OfficeId, ...], longest_us: Micros) -> Content:
-    roll, office = chance.below(10), chance.choose(offices)
+def _draw_motion(rng: RandomStream, offices: tuple[OfficeId, ...], max_period_us: Micros) -> Content:
+    roll = rng.below(10)
+    office = rng.choose(offices)
     if roll < 3:
         return SuspendOffice(office)
     if roll < 5:
         return ReadmitOffice(office)
     if roll < 7:
-        return ChangeWeight(office, chance.below(6), chance.choose(("weights", "offices", "second")))
+        return ChangeWeight(office, rng.below(6), rng.choose(("weights", "offices", "second")))
     if roll < 8:
-        quota = chance.choose(_QUOTAS)
+        quota = rng.choose(_QUOTAS)
         return ChangeRules(
-            chance.choose(("", "suspend-office", "upgrade")),
+            rng.choose(("", "suspend-office", "upgrade")),
             quota.numerator,
             quota.denominator,
-            chance.choose(("all", "cast")),
-            more_than=chance.happens(1, 3),
-            veto=(office,) if chance.happens(1, 3) else (),
-            period_us=chance.between(longest_us // 20, longest_us),
+            rng.choose(("all", "cast")),
+            more_than=rng.happens(1, 3),
+            veto=(office,) if rng.happens(1, 3) else (),
+            period_us=rng.between(max_period_us // 20, max_period_us),
         )
     return Upgrade("2") if roll < 9 else AdmitOffice(OfficeId("QY"))
 
 
-def _constitution(chance: RandomStream, offices: tuple[OfficeId, ...], longest_us: Micros) -> Constitution:
-    """Any model under any rule that its members can meet."""
+def _draw_constitution(rng: RandomStream, offices: tuple[OfficeId, ...], max_period_us: Micros) -> Constitution:
+    """Draw any governance model, with any voting rule that its members can meet."""
     rule = Rule(
-        chance.choose(_QUOTAS),
-        chance.choose(("all", "cast")),
-        chance.happens(1, 4),
-        chance.sample(offices, chance.choose((0, 0, 0, 1, 2))),
-        chance.between(longest_us // 20, longest_us),
+        rng.choose(_QUOTAS),
+        rng.choose(("all", "cast")),
+        rng.happens(1, 4),
+        rng.sample(offices, rng.choose((0, 0, 0, 1, 2))),
+        rng.between(max_period_us // 20, max_period_us),
     )
     if rule.quota == 1:
         rule = replace(rule, more_than=False)
-    model = _model(chance, offices, longest_us)
+    model = _draw_governance_model(rng, offices, max_period_us)
     if isinstance(model, RotatingChair):
         rule = Rule(veto=rule.veto, period_us=rule.period_us)  # the chair decides, there is no quota
     return Constitution(offices, model, rule)
 
 
-def _model(chance: RandomStream, offices: tuple[OfficeId, ...], longest_us: Micros) -> Model:
-    weights = votes({office: chance.between(1, 9) for office in offices})
-    match chance.below(5):
+def _draw_governance_model(rng: RandomStream, offices: tuple[OfficeId, ...], max_period_us: Micros) -> Model:
+    weights = votes({office: rng.between(1, 9) for office in offices})
+    match rng.below(5):
         case 0:
             return OneOfficeOneVote()
         case 1:
@@ -131,60 +132,61 @@ def _model(chance: RandomStream, offices: tuple[OfficeId, ...], longest_us: Micr
         case 2:
             return TwoChamber(Chamber("offices", one_each(offices)), Chamber("second", weights, Fraction(1, 2)))
         case 3:
-            return LeadOffice(chance.choose(offices), alone=chance.happens(1, 2))
+            return LeadOffice(rng.choose(offices), alone=rng.happens(1, 2))
         case _:
-            return RotatingChair(chance.sample(offices, chance.between(1, len(offices))), longest_us // 4)
+            return RotatingChair(rng.sample(offices, rng.between(1, len(offices))), max_period_us // 4)
 
 
-_MOST_CHANGES: Final = 6
+_MAX_MEMBERSHIP_MOTIONS: Final = 6
 
 
 def with_changing_members(
-    scenario: Scenario, chance: RandomStream, fewest: int, until_us: Micros, spared: OfficeId
+    scenario: Scenario, rng: RandomStream, min_members: int, until_us: Micros, spared: OfficeId
 ) -> Scenario:
-    """Start with at least `fewest` members, and add random membership motions before `until_us`.
+    """Start with at least `min_members` members, and add random membership motions before `until_us`.
 
     The other offices start as observers. All members vote yes, so most motions pass once a quorum is reachable.
     `spared` is a member throughout.
     """
     offices = tuple(office.code for office in scenario.offices)
-    others = tuple(office for office in offices if office != spared)
-    count = chance.between(min(fewest, len(offices)), len(offices))
-    members = tuple(sorted((spared, *chance.sample(others, count - 1))))
-    return _with_changes(scenario, chance, members, others, until_us)
+    other_offices = tuple(office for office in offices if office != spared)
+    count = rng.between(min(min_members, len(offices)), len(offices))
+    members = tuple(sorted((spared, *rng.sample(other_offices, count - 1))))
+    return _with_membership_motions(scenario, rng, members, other_offices, until_us)
 
 
 def with_non_validators(
-    scenario: Scenario, chance: RandomStream, count: int, until_us: Micros, spared: OfficeId
+    scenario: Scenario, rng: RandomStream, count: int, until_us: Micros, spared: OfficeId
 ) -> Scenario:
-    """Let `count` offices never order the ledger, and add membership motions as `with_changing_members` does.
+    """Make `count` offices non-validators, and add membership motions as `with_changing_members` does.
 
-    Some of them start as observers. One files and issues a certificate, and may be suspended or change a key.
+    Some of them start as observers. One files a design and issues a certificate, and may be suspended or rotate a key.
     `spared` is a member throughout.
     """
     offices = tuple(office.code for office in scenario.offices)
-    seatless = chance.sample(offices, count)
-    validators = tuple(office for office in offices if office not in seatless)
-    observers = [office for office in seatless[1:] if office != spared and chance.happens(1, 3)]
+    non_validators = rng.sample(offices, count)
+    validators = tuple(office for office in offices if office not in non_validators)
+    observers = [office for office in non_validators[1:] if office != spared and rng.happens(1, 3)]
     members = tuple(office for office in offices if office not in observers)
-    named = tuple(office for office in (*validators[1:], *seatless * 3) if office != spared)
-    scenario = _with_changes(scenario, chance, members, named, until_us)
-    steps, office = list(scenario.steps), chance.choose(seatless)
+    motion_subjects = tuple(office for office in (*validators[1:], *non_validators * 3) if office != spared)
+    scenario = _with_membership_motions(scenario, rng, members, motion_subjects, until_us)
+
+    office = rng.choose(non_validators)
     right = RightId("certified")
+    filing = Register(right, Kind.DESIGN, office, scenario.parties[0].id)
+    steps = list(scenario.steps)
     steps += (
-        Step(
-            right, "register", Register(right, Kind.DESIGN, office, scenario.parties[0].id), 0, None, "final", "", "", 0
-        ),
+        Step(right, "register", filing, 0, None, "final", "", "", 0),
         Step("issue", "certify", Certify(right, office), None, right, "final", "", "", 0),
-        Step("check", "verify", Verify("issue", chance.choose(offices)), None, "issue", "final", "", "", 0),
+        Step("check", "verify", Verify("issue", rng.choose(offices)), None, "issue", "final", "", "", 0),
     )
-    if office != spared and chance.happens(1, 3):
-        at_us = chance.below(until_us)
+    if office != spared and rng.happens(1, 3):
+        at_us = rng.below(until_us)
         steps.append(proposal("suspension", spared, SuspendOffice(office), at_us))
-        steps.append(ballots("suspension-ballots", "suspension", tuple((one, "yes") for one in offices), at_us))
-    if chance.happens(1, 3):
-        rotation = RotateKey(office, chance.choose((KeyRole.EVENT, KeyRole.CONSENSUS)))
-        steps.append(Step("new-key", "rotate-key", rotation, chance.below(until_us), None, "final", "", "", 0))
+        steps.append(ballots("suspension-ballots", "suspension", tuple((voter, "yes") for voter in offices), at_us))
+    if rng.happens(1, 3):
+        rotation = RotateKey(office, rng.choose((KeyRole.EVENT, KeyRole.CONSENSUS)))
+        steps.append(Step("new-key", "rotate-key", rotation, rng.below(until_us), None, "final", "", "", 0))
     return replace(
         scenario,
         consensus=replace(scenario.consensus, members=validators),
@@ -193,24 +195,26 @@ def with_non_validators(
     )
 
 
-def _with_changes(
+def _with_membership_motions(
     scenario: Scenario,
-    chance: RandomStream,
+    rng: RandomStream,
     members: tuple[OfficeId, ...],
-    named: tuple[OfficeId, ...],
+    motion_subjects: tuple[OfficeId, ...],
     until_us: Micros,
 ) -> Scenario:
-    """Start with these members, and move to expel or admit some of the `named`."""
+    """Start with these members, and add motions to expel or admit some of the `motion_subjects`."""
     offices = tuple(office.code for office in scenario.offices)
     open_for_us = until_us // 2
     steps: list[Step] = []
-    for number in range(chance.between(1, _MOST_CHANGES)):
-        name, office = f"members-{number}", chance.choose(named)
-        content = ExpelOffice(office) if chance.happens(1, 2) else AdmitOffice(office)
-        at_us = chance.below(until_us)
-        steps.append(proposal(name, chance.choose(offices), content, at_us, open_for_us))
-        everybody: tuple[tuple[OfficeId, Choice], ...] = tuple((one, "yes") for one in offices)
-        steps.append(ballots(f"{name}-ballots", name, everybody, min(at_us + chance.below(until_us // 4), until_us)))
+    for number in range(rng.between(1, _MAX_MEMBERSHIP_MOTIONS)):
+        name = f"members-{number}"
+        office = rng.choose(motion_subjects)
+        content = ExpelOffice(office) if rng.happens(1, 2) else AdmitOffice(office)
+        at_us = rng.below(until_us)
+        steps.append(proposal(name, rng.choose(offices), content, at_us, open_for_us))
+        yes_votes: tuple[tuple[OfficeId, Choice], ...] = tuple((voter, "yes") for voter in offices)
+        vote_us = min(at_us + rng.below(until_us // 4), until_us)
+        steps.append(ballots(f"{name}-ballots", name, yes_votes, vote_us))
     constitution = Constitution(
         members,
         OneOfficeOneVote(),
@@ -226,23 +230,23 @@ def _with_changes(
 
 
 def least_members(scenario: Scenario) -> int:
-    """The smallest membership if all motions are adopted."""
-    return len(set(scenario.consensus.members) - set(_expulsions(scenario).values()))
+    """Count the members that remain if all motions to expel are adopted."""
+    return len(set(scenario.consensus.members) - set(_find_expulsions(scenario).values()))
 
 
 def without_expulsions(scenario: Scenario) -> Scenario:
-    """The scenario without expulsion motions and their ballots."""
-    moved = _expulsions(scenario)
-    kept = tuple(
+    """Remove the motions to expel an office, and their ballots."""
+    expulsions = _find_expulsions(scenario)
+    remaining_steps = tuple(
         step
         for step in scenario.steps
-        if step.id not in moved and not (isinstance(step.act, Vote) and step.act.proposal in moved)
+        if step.id not in expulsions and not (isinstance(step.act, Vote) and step.act.proposal in expulsions)
     )
-    return replace(scenario, steps=kept)
+    return replace(scenario, steps=remaining_steps)
 
 
-def _expulsions(scenario: Scenario) -> dict[str, OfficeId]:
-    """The office to expel, by the step that proposes it."""
+def _find_expulsions(scenario: Scenario) -> dict[str, OfficeId]:
+    """Map the id of each step that proposes an expulsion to the office to expel."""
     return {
         step.id: step.act.content.office
         for step in scenario.steps
