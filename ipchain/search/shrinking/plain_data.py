@@ -1,4 +1,4 @@
-"""A scenario file as dicts, lists and strings, for the shrinker to edit.
+"""Represent a scenario file as dicts, lists and strings, for the shrinker to edit.
 
 A scalar is its source text, including quotes. Only the loader validates the data.
 """
@@ -13,74 +13,82 @@ from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read
 YamlValue: TypeAlias = str | list["YamlValue"] | dict[str, "YamlValue"]
 ScenarioData: TypeAlias = dict[str, YamlValue]
 
-_WIDTH = 110
+_MAX_LINE_WIDTH = 110
 
 
 def file_of(text: str) -> ScenarioData:
-    """Parse a scenario file. Raises ScenarioError."""
-    return cast("ScenarioData", _plain(read_tree(text, "the scenario", LARGE_SCENARIO)))
+    """Parse the text of a scenario file. Raise ScenarioError if that fails."""
+    return cast("ScenarioData", _convert_node(read_tree(text, "the scenario", LARGE_SCENARIO)))
 
 
 def bare(value: YamlValue) -> str:
-    """A scalar without its quotes; empty for a list or mapping."""
+    """Return a scalar without its quotes, or an empty string for a list or mapping."""
     if not isinstance(value, str):
         return ""
     return str(json.loads(value)) if value.startswith('"') else value
 
 
 def items(file: ScenarioData, section: str) -> list[dict[str, YamlValue]]:
-    """The entries of a section that is a list, such as `steps`."""
-    found = file.get(section, [])
-    return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
+    """List the entries of a section that is a list of mappings, such as `steps`. Empty for any other section."""
+    content = file.get(section, [])
+    if not isinstance(content, list):
+        return []
+    return [entry for entry in content if isinstance(entry, dict)]
 
 
 def named(file: ScenarioData, section: str) -> list[str]:
-    """The ids or keys of a section's entries."""
-    found = file.get(section, [])
-    return list(found) if isinstance(found, dict) else [bare(item.get("id", "")) for item in items(file, section)]
+    """List the ids of a section's entries, or their keys if the section is a mapping."""
+    content = file.get(section, [])
+    if isinstance(content, dict):
+        return list(content)
+    return [bare(entry.get("id", "")) for entry in items(file, section)]
 
 
 def text_of(file: ScenarioData) -> str:
-    """The file as YAML, with each item on one line where it fits."""
-    return "\n".join(_lines(file)) + "\n"
+    """Format the file as YAML, with each entry on one line where it fits."""
+    return "\n".join(_format_lines(file)) + "\n"
 
 
-def _plain(node: Node) -> YamlValue:
+def _convert_node(node: Node) -> YamlValue:
     match node:
         case ScalarNode():
             return json.dumps(node.text, ensure_ascii=False) if node.quoted else node.text
         case ListNode():
-            return [_plain(item) for item in node.items]
+            return [_convert_node(item) for item in node.items]
         case MapNode():
-            return {entry.key.text: _plain(entry.value) for entry in node.entries}
+            return {entry.key.text: _convert_node(entry.value) for entry in node.entries}
 
 
-def _lines(file: ScenarioData) -> Iterator[str]:
+def _format_lines(file: ScenarioData) -> Iterator[str]:
     for key, value in file.items():
         if isinstance(value, str):
             yield f"{key}: {value}"
-        elif isinstance(value, dict) and (key == "offices" or len(_flow(value)) > _WIDTH):
+        elif isinstance(value, dict) and (key == "offices" or len(_format_flow(value)) > _MAX_LINE_WIDTH):
             yield f"{key}:"
-            yield from (f"  {name}: {_flow(one)}" for name, one in value.items())
+            yield from (f"  {name}: {_format_flow(entry)}" for name, entry in value.items())
         elif isinstance(value, list) and any(isinstance(item, dict) for item in value):
             yield f"{key}:"
             for item in value:
-                yield from _item(item)
+                yield from _format_list_item(item)
         else:
-            yield f"{key}: {_flow(value)}"
+            yield f"{key}: {_format_flow(value)}"
 
 
-def _item(item: YamlValue) -> Iterator[str]:
-    if not isinstance(item, dict) or len(_flow(item)) <= _WIDTH:
-        yield f"  - {_flow(item)}"
+def _format_list_item(item: YamlValue) -> Iterator[str]:
+    if not isinstance(item, dict) or len(_format_flow(item)) <= _MAX_LINE_WIDTH:
+        yield f"  - {_format_flow(item)}"
         return
-    for number, (key, value) in enumerate(item.items()):
-        yield f"  {'  ' if number else '- '}{key}: {_flow(value)}"
+    for index, (key, value) in enumerate(item.items()):
+        indent = "  - " if index == 0 else "    "
+        yield f"{indent}{key}: {_format_flow(value)}"
 
 
-def _flow(value: YamlValue) -> str:
+def _format_flow(value: YamlValue) -> str:
+    """Format a value in YAML's flow style, on one line."""
     if isinstance(value, dict):
-        return f"{{{', '.join(f'{key}: {_flow(one)}' for key, one in value.items())}}}"
+        pairs = ", ".join(f"{key}: {_format_flow(child)}" for key, child in value.items())
+        return f"{{{pairs}}}"
     if isinstance(value, list):
-        return f"[{', '.join(map(_flow, value))}]"
-    return json.dumps(value, ensure_ascii=False) if set(value) & set(",[]{}") and value[0] != '"' else value
+        return f"[{', '.join(map(_format_flow, value))}]"
+    needs_quotes = not set(value).isdisjoint(",[]{}") and value[0] != '"'
+    return json.dumps(value, ensure_ascii=False) if needs_quotes else value

@@ -1,11 +1,11 @@
-"""Ways to make a scenario smaller: remove parts, use defaults, round times, shorten the run, turn load into steps.
+"""Edits that make a scenario smaller: remove parts, use defaults, round times, shorten the run, turn load into steps.
 
 Removing a part also removes everything that refers to it. Requests to a removed office move to another one.
 
 A load draws its filings from the seed. As steps they keep their times when other parts are removed, and can be removed
 one by one.
 
-Not here: the order of attempts (`search`).
+Each edit returns a new file. `search` decides in which order they are tried.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -22,167 +22,198 @@ from ipchain.trace import Requested
 STORY: Final = ("faults", "steps", "load", "expect")
 """The sections whose entries have ids."""
 
-_LISTS: Final = (*STORY, "links")
+_LIST_SECTIONS: Final = (*STORY, "links")
 
-_DONE_BY_OTHERS: Final = frozenset({"at_office", "home"})
-_PAIRS: Final = frozenset({"between", "link"})
+_REASSIGNED_KEYS: Final = frozenset({"at_office", "home"})
+"""The keys in which a removed office is replaced by another."""
+_PAIR_KEYS: Final = frozenset({"between", "link"})
+"""The keys whose value is a pair, which is useless without one of its two members."""
 
 
 def without(file: ScenarioData, section: str, names: Collection[str]) -> ScenarioData:
-    """The file without these entries of a section, and without everything that names one of them."""
-    left = dict(file)
-    gone = set(names)
-    found = file[section]
-    if section == "holdings" and isinstance(found, dict):  # its keys are offices, which stay
-        return {**file, section: {name: one for name, one in found.items() if name not in gone}}
-    if isinstance(found, dict):
-        kept = {name: one for name, one in found.items() if name not in gone}
-        left[section] = kept
-        seats = [offices for name, offices in _seats(file).items() if section == "offices" or name not in gone]
-        if section == "offices":
-            for offices in seats or [list(found)]:
-                if substitute := next((one for one in offices if one in kept), None):
-                    left = {key: _moved(value, gone.intersection(offices), substitute) for key, value in left.items()}
-        elif section == "ledgers":
-            idle = set(named(file, "offices")).difference(*seats)
-            left = without(left, "offices", idle) if seats else left
-    else:
-        gone |= {_right_of(item) for item in items(file, section) if bare(item.get("id", "")) in gone} - {""}
-        left[section] = [item for item in items(file, section) if bare(item.get("id", "")) not in names]
-    return _purged(left, gone)
+    """Remove these entries of a section, and everything that refers to one of them."""
+    reduced = dict(file)
+    removed = set(names)
+    content = file[section]
+    if not isinstance(content, dict):
+        entries = items(file, section)
+        removed |= {_get_filed_right(entry) for entry in entries if bare(entry.get("id", "")) in names} - {""}
+        reduced[section] = [entry for entry in entries if bare(entry.get("id", "")) not in names]
+        return _purge_references(reduced, removed)
+
+    remaining = {name: entry for name, entry in content.items() if name not in removed}
+    reduced[section] = remaining
+    if section == "holdings":  # its keys are offices, which stay
+        return reduced
+
+    if section == "offices":
+        for ledger_offices in list(_get_offices_by_ledger(file).values()) or [list(content)]:
+            if substitute := next((office for office in ledger_offices if office in remaining), None):
+                removed_offices = removed.intersection(ledger_offices)
+                reduced = {
+                    key: _substitute_offices(value, removed_offices, substitute) for key, value in reduced.items()
+                }
+    elif section == "ledgers":
+        remaining_ledgers = [offices for name, offices in _get_offices_by_ledger(file).items() if name not in removed]
+        if remaining_ledgers:
+            unused_offices = set(named(file, "offices")).difference(*remaining_ledgers)
+            reduced = without(reduced, "offices", unused_offices)
+    return _purge_references(reduced, removed)
 
 
-def _seats(file: ScenarioData) -> dict[str, list[str]]:
-    """The offices of each of several ledgers."""
+def _get_offices_by_ledger(file: ScenarioData) -> dict[str, list[str]]:
+    """Map each ledger to its offices. Empty if the file has no section `ledgers`."""
     ledgers = cast("dict[str, dict[str, list[str]]]", file.get("ledgers", {}))
     return {name: ledger.get("offices", []) for name, ledger in ledgers.items()}
 
 
-def _right_of(item: dict[str, YamlValue]) -> str:
-    """The right that a step registers."""
-    filing = item.get("register")
+def _get_filed_right(entry: dict[str, YamlValue]) -> str:
+    """Return the right that a step registers, or an empty string."""
+    filing = entry.get("register")
     return bare(filing.get("right", "")) if isinstance(filing, dict) else ""
 
 
-def _moved(value: YamlValue, gone: Collection[str], substitute: str) -> YamlValue:
+def _substitute_offices(value: YamlValue, removed: Collection[str], substitute: str) -> YamlValue:
+    """Replace the removed offices by the substitute, wherever one takes a request or is a party's home."""
     if isinstance(value, list):
-        return [_moved(one, gone, substitute) for one in value]
-    if isinstance(value, dict):
-        return {
-            key: substitute if key in _DONE_BY_OTHERS and bare(one) in gone else _moved(one, gone, substitute)
-            for key, one in value.items()
-        }
-    return value
+        return [_substitute_offices(child, removed, substitute) for child in value]
+    if not isinstance(value, dict):
+        return value
+
+    updated: dict[str, YamlValue] = {}
+    for key, child in value.items():
+        is_removed_office = key in _REASSIGNED_KEYS and bare(child) in removed
+        updated[key] = substitute if is_removed_office else _substitute_offices(child, removed, substitute)
+    return updated
 
 
-def _purged(file: ScenarioData, gone: set[str]) -> ScenarioData:
+def _purge_references(file: ScenarioData, removed: set[str]) -> ScenarioData:
     """Remove all references to these names, transitively."""
-    left: ScenarioData = {}
-    lost: set[str] = set()
+    reduced: ScenarioData = {}
+    newly_removed: set[str] = set()
     for key, value in file.items():
-        if key in _LISTS and isinstance(value, list):
-            kept = []
-            for item in items(file, key):
-                rest = _without_names(item, gone)
-                if rest is None:
-                    lost |= {bare(item.get("id", "")), _right_of(item)} - {""}
+        if key in _LIST_SECTIONS and isinstance(value, list):
+            remaining_entries: list[YamlValue] = []
+            for entry in items(file, key):
+                reduced_entry = _without_names(entry, removed)
+                if reduced_entry is None:
+                    newly_removed |= {bare(entry.get("id", "")), _get_filed_right(entry)} - {""}
                 else:
-                    kept.append(rest)
-            left[key] = list(kept)
+                    remaining_entries.append(reduced_entry)
+            reduced[key] = remaining_entries
         elif isinstance(value, dict):
-            settings = {name: _without_names(one, gone) for name, one in value.items() if name not in gone}
-            left[key] = {name: one for name, one in settings.items() if one is not None}
+            children = {name: _without_names(child, removed) for name, child in value.items() if name not in removed}
+            reduced[key] = {name: child for name, child in children.items() if child is not None}
         else:
-            left[key] = value
-    return _purged(left, lost) if lost else left
+            reduced[key] = value
+    return _purge_references(reduced, newly_removed) if newly_removed else reduced
 
 
-def _without_names(value: YamlValue, gone: Collection[str]) -> YamlValue | None:
-    """The value without these names; None when nothing sensible is left of it."""
+def _without_names(value: YamlValue, removed: Collection[str]) -> YamlValue | None:
+    """Remove these names from a value. Return None if what remains makes no sense."""
     if isinstance(value, str):
-        return None if bare(value) in gone else value
+        return None if bare(value) in removed else value
+    if not value:
+        return [] if isinstance(value, list) else {}
+
     if isinstance(value, list):
-        kept = [rest for one in value if (rest := _without_names(one, gone)) is not None]
-        are_groups = any(isinstance(one, list) for one in value)
-        return None if value and len(kept) < (2 if are_groups else 1) else kept
-    left: dict[str, YamlValue] = {}
-    for key, one in value.items():
-        if key in gone:
+        reduced_children = (_without_names(child, removed) for child in value)
+        remaining_children = [child for child in reduced_children if child is not None]
+        is_list_of_groups = any(isinstance(child, list) for child in value)
+        min_length = 2 if is_list_of_groups else 1
+        return remaining_children if len(remaining_children) >= min_length else None
+
+    reduced: dict[str, YamlValue] = {}
+    for key, child in value.items():
+        if key in removed:
             continue
-        rest = _without_names(one, gone)
-        if rest is None or (key in _PAIRS and len(rest) < len(one)):
+        reduced_child = _without_names(child, removed)
+        if reduced_child is None or (key in _PAIR_KEYS and len(reduced_child) < len(child)):
             return None
-        left[key] = rest
-    return left if left or not value else None
+        reduced[key] = reduced_child
+    return reduced or None
 
 
 Path = tuple[str | int, ...]
+"""The keys and list indices that lead from the top of a file to a value."""
 
 ROUND_TO: Final[tuple[Micros, ...]] = (SECOND, 100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND)
 
-_ALWAYS_SAID: Final = frozenset({"ipchain", "title", "offices", "duration", "seed", "consensus", "ledgers", *_LISTS})
-_WHO: Final = frozenset({"name", "near", "home"})
-_ONLY_WORDS: Final = frozenset({"say", "why", "severity", "workstream"})
+_REQUIRED_KEYS: Final = frozenset(
+    {"ipchain", "title", "offices", "duration", "seed", "consensus", "ledgers", *_LIST_SECTIONS}
+)
+_IDENTITY_KEYS: Final = frozenset({"name", "near", "home"})
+_DESCRIPTIVE_KEYS: Final = frozenset({"say", "why", "severity", "workstream"})
 
 
 def optional(file: ScenarioData) -> list[Path]:
-    """Paths of values that may have a default: settings, and fields of offices, faults and steps."""
-    found: list[Path] = [(key,) for key in file if key not in _ALWAYS_SAID]
-    for key, value in file.items():
-        if key in STORY:
+    """List the paths of values that may have a default: settings, and fields of offices, faults and steps."""
+    paths: list[Path] = [(key,) for key in file if key not in _REQUIRED_KEYS]
+    for section, content in file.items():
+        if section in STORY or not isinstance(content, dict):
             continue
-        if isinstance(value, dict):
-            found += [(key, name) for name in value if key not in {"offices", "ledgers"} and name != "model"]
-            found += [
-                (key, name, fact)
-                for name, one in value.items()
-                if isinstance(one, dict)
-                for fact in one
-                if fact not in _WHO
-            ]
+        if section not in {"offices", "ledgers"}:
+            paths += [(section, name) for name in content if name != "model"]
+        for name, child in content.items():
+            if isinstance(child, dict):
+                paths += [(section, name, field) for field in child if field not in _IDENTITY_KEYS]
+
     for name, ledger in cast("dict[str, dict[str, YamlValue]]", file.get("ledgers", {})).items():
-        for key, group in ledger.items():
-            if isinstance(group, dict):
-                found += [("ledgers", name, key, fact) for fact in group if fact != "model"]
-    for section in _LISTS:
-        for number, item in enumerate(items(file, section)):
-            words = [key for key in item if (section != "expect" and key != "id") or key in _ONLY_WORDS]
-            found += [(section, number, key) for key in words]
-            if section != "expect":
-                inner = [(key, value) for key, value in item.items() if isinstance(value, dict)]
-                found += [(section, number, key, fact) for key, value in inner for fact in value]
-    return found
+        for key, child in ledger.items():
+            if isinstance(child, dict):
+                paths += [("ledgers", name, key, field) for field in child if field != "model"]
+
+    for section in _LIST_SECTIONS:
+        for index, entry in enumerate(items(file, section)):
+            if section == "expect":
+                paths += [(section, index, key) for key in entry if key in _DESCRIPTIVE_KEYS]
+                continue
+            paths += [(section, index, key) for key in entry if key != "id"]
+            for key, child in entry.items():
+                if isinstance(child, dict):
+                    paths += [(section, index, key, field) for field in child]
+    return paths
 
 
 def abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], ScenarioData]]:
-    """Edits that may leave the meaning unchanged. A key leaves all items of a list at once, which bounds the work."""
-    yield lambda now: {**now, "offices": list(now["offices"])}
-    yield partial(_only_the_model, path=("consensus",))
-    yield from (partial(_only_the_model, path=("ledgers", name, "consensus")) for name in _seats(file))
-    ids: list[Path] = [(section, number, "id") for section in STORY[:3] for number in range(len(items(file, section)))]
-    groups: dict[Path, list[Path]] = {}
-    for path in (*optional(file), *ids, ("seed",)):
-        groups.setdefault(tuple(key for key in path if isinstance(key, str)), []).append(path)
-    yield from (partial(without_keys, paths=paths) for paths in groups.values())
+    """Yield edits that may leave the meaning unchanged.
+
+    A key is removed from all entries of a list at once, which bounds the work.
+    """
+    yield lambda current_file: {**current_file, "offices": list(current_file["offices"])}
+    yield partial(_abbreviate_consensus, path=("consensus",))
+    yield from (
+        partial(_abbreviate_consensus, path=("ledgers", name, "consensus")) for name in _get_offices_by_ledger(file)
+    )
+
+    id_paths: list[Path] = [
+        (section, index, "id") for section in ("faults", "steps", "load") for index in range(len(items(file, section)))
+    ]
+    paths_by_keys: dict[Path, list[Path]] = {}
+    for path in (*optional(file), *id_paths, ("seed",)):
+        keys = tuple(key for key in path if isinstance(key, str))
+        paths_by_keys.setdefault(keys, []).append(path)
+    yield from (partial(without_keys, paths=paths) for paths in paths_by_keys.values())
 
 
-def _only_the_model(file: ScenarioData, path: Path) -> ScenarioData:
-    group = cast("dict[str, YamlValue]", _at(file, path[:-1])).get("consensus")
-    return _changed(file, path, group["model"]) if isinstance(group, dict) else file
+def _abbreviate_consensus(file: ScenarioData, path: Path) -> ScenarioData:
+    """Replace the consensus settings at this path by the name of their model."""
+    consensus = cast("dict[str, YamlValue]", _get_at_path(file, path[:-1])).get("consensus")
+    return _set_at_path(file, path, consensus["model"]) if isinstance(consensus, dict) else file
 
 
 def harmless(file: ScenarioData) -> list[Path]:
-    """The optional paths whose removal cannot shorten a deadline, slow a link or prolong a fault."""
-    slower = {"consensus", "network", "faults", "load", "ledgers", "links"}
-    return [path for path in optional(file) if path[0] not in slower and path[-1] not in {"at", "after"}]
+    """List the optional paths whose removal cannot shorten a deadline, slow a link or prolong a fault."""
+    timing_sections = {"consensus", "network", "faults", "load", "ledgers", "links"}
+    return [path for path in optional(file) if path[0] not in timing_sections and path[-1] not in {"at", "after"}]
 
 
 def times(file: ScenarioData) -> list[Path]:
-    """Paths of times in steps, loads and faults that are not whole seconds."""
+    """List the paths of times in steps, loads and faults that are not whole seconds."""
     return [
         path
         for section in ("steps", "load", "faults")
-        for path, value in _leaves(file.get(section, []), (section,))
+        for path, value in _list_scalars(file.get(section, []), (section,))
         if length(value) % SECOND
     ]
 
@@ -190,164 +221,182 @@ def times(file: ScenarioData) -> list[Path]:
 def rounded(file: ScenarioData, paths: Iterable[Path], to_us: Micros) -> ScenarioData:
     """Round these times down, but not to zero."""
 
-    def shorter(value: YamlValue) -> YamlValue:
-        lasts = length(value)
-        return value if lasts < to_us else format_duration(lasts - lasts % to_us)
+    def round_down(value: YamlValue) -> YamlValue:
+        duration_us = length(value)
+        return value if duration_us < to_us else format_duration(duration_us - duration_us % to_us)
 
     for path in paths:
-        file = _changed(file, path, shorter(_at(file, path)))
+        file = _set_at_path(file, path, round_down(_get_at_path(file, path)))
     return file
 
 
 def without_keys(file: ScenarioData, paths: Iterable[Path]) -> ScenarioData:
-    """The file without the values at these paths."""
+    """Remove the values at these paths."""
     for path in sorted(paths, key=len, reverse=True):
-        file = _changed(file, path, None)
+        file = _set_at_path(file, path, None)
     return file
 
 
 def ended(file: ScenarioData, at_us: Micros) -> ScenarioData:
-    """End the run at this time: drop later items and truncate longer ones."""
-    left: ScenarioData = {**file, "duration": format_duration(at_us)}
+    """End the run at this time: drop the entries that begin later, and truncate those that last longer."""
+    reduced: ScenarioData = {**file, "duration": format_duration(at_us)}
     for section in ("steps", "faults", "load"):
-        kept: list[YamlValue] = []
-        for item in items(file, section):
-            begins = length(item.get("from" if section == "load" else "at", "0 s"))
-            if begins >= at_us:
+        remaining_entries: list[YamlValue] = []
+        for entry in items(file, section):
+            start_us = length(entry.get("from" if section == "load" else "at", "0 s"))
+            if start_us >= at_us:
                 continue
-            cut = dict(item)
-            if length(item.get("for", "")) + begins > at_us:
-                cut["for"] = format_duration(at_us - begins)
-            if length(item.get("until", "")) > at_us:
-                cut["until"] = format_duration(at_us)
-            kept.append(cut)
+            truncated_entry = dict(entry)
+            if length(entry.get("for", "")) + start_us > at_us:
+                truncated_entry["for"] = format_duration(at_us - start_us)
+            if length(entry.get("until", "")) > at_us:
+                truncated_entry["until"] = format_duration(at_us)
+            remaining_entries.append(truncated_entry)
         if section in file:
-            left[section] = kept
-    return left
+            reduced[section] = remaining_entries
+    return reduced
 
 
 def begun(file: ScenarioData, at_us: Micros) -> ScenarioData:
-    """Begin the run at this time: drop the items that are over by then, and move the others forward."""
-    left: ScenarioData = {**file, "duration": format_duration(length(file["duration"]) - at_us)}
+    """Begin the run at this time: drop the entries that are over by then, and make the others earlier."""
+    reduced: ScenarioData = {**file, "duration": format_duration(length(file["duration"]) - at_us)}
     for section in ("steps", "faults", "load"):
-        start = "from" if section == "load" else "at"
-        moved: list[YamlValue] = []
-        over: list[str] = []
-        for item in items(left, section):
-            begins = length(item.get(start, ""))
-            ends = length(item.get("until", "")) or begins + length(item.get("for", ""))
-            if ends <= at_us and "after" not in item:
-                over.append(bare(item.get("id", "")))
-            later = {start: begins - at_us, "until": ends - at_us, "for": ends - max(begins, at_us)}
-            times_us = {key: format_duration(max(0, us)) for key, us in later.items() if key in item}
-            moved.append(item if "after" in item else {**item, **times_us})
+        start_key = "from" if section == "load" else "at"
+        shifted_entries: list[YamlValue] = []
+        finished_ids: list[str] = []
+        for entry in items(reduced, section):
+            if "after" in entry:
+                shifted_entries.append(entry)
+                continue
+
+            start_us = length(entry.get(start_key, ""))
+            end_us = length(entry.get("until", "")) or start_us + length(entry.get("for", ""))
+            if end_us <= at_us:
+                finished_ids.append(bare(entry.get("id", "")))
+            new_times_us = {start_key: start_us - at_us, "until": end_us - at_us, "for": end_us - max(start_us, at_us)}
+            new_times = {key: format_duration(max(0, us)) for key, us in new_times_us.items() if key in entry}
+            shifted_entries.append({**entry, **new_times})
         if section in file:
-            left = without({**left, section: moved}, section, over)
-    return left
+            reduced = without({**reduced, section: shifted_entries}, section, finished_ids)
+    return reduced
 
 
 def behaviours(file: ScenarioData) -> list[tuple[int, YamlValue]]:
-    """The behaviours of liars, each with the number of its fault."""
-    lies = enumerate(item.get("byzantine") for item in items(file, "faults"))
-    listed = ((number, lie.get("behaviour")) for number, lie in lies if isinstance(lie, dict))
-    return [(number, one) for number, ways in listed if isinstance(ways, list) for one in ways]
+    """List the behaviours of Byzantine offices, each with the index of its fault."""
+    indexed_behaviours: list[tuple[int, YamlValue]] = []
+    for index, fault in enumerate(items(file, "faults")):
+        details = fault.get("byzantine")
+        names = details.get("behaviour") if isinstance(details, dict) else None
+        if isinstance(names, list):
+            indexed_behaviours += [(index, name) for name in names]
+    return indexed_behaviours
 
 
-def without_behaviours(file: ScenarioData, gone: Collection[tuple[int, YamlValue]]) -> ScenarioData:
-    """The file without these behaviours."""
-    known = behaviours(file)
-    for number in {number for number, _ in gone}:
-        kept = [one for at, one in known if at == number and (at, one) not in gone]
-        file = _changed(file, ("faults", number, "byzantine", "behaviour"), kept)
+def without_behaviours(file: ScenarioData, removed: Collection[tuple[int, YamlValue]]) -> ScenarioData:
+    """Remove these Byzantine behaviours, each given with the index of its fault."""
+    all_behaviours = behaviours(file)
+    for fault_index in {index for index, _ in removed}:
+        remaining = [name for index, name in all_behaviours if index == fault_index and (index, name) not in removed]
+        file = _set_at_path(file, ("faults", fault_index, "byzantine", "behaviour"), remaining)
     return file
 
 
 def filed(file: ScenarioData, requests: Iterable[Requested]) -> ScenarioData:
     """Replace the load by one step for each of its requests."""
-    kinds = {bare(load.get("id", "")): _kind(load) for load in items(file, "load")}
-    parties = cast("dict[str, YamlValue]", file.get("parties") or {"ann": {"name": "Ann", "home": _first_office(file)}})
-    steps: list[YamlValue] = [
-        {
-            "id": request.right,
-            "at": format_duration(request.due),
-            "register": {
-                "right": request.right,
-                "kind": kinds[request.request.partition("/")[0]],
-                "at_office": str(request.office),
-                "owner": next(iter(parties)),
-            },
+    kind_by_load = {bare(load.get("id", "")): _get_load_kind(load) for load in items(file, "load")}
+    parties = cast(
+        "dict[str, YamlValue]", file.get("parties") or {"ann": {"name": "Ann", "home": _get_first_office(file)}}
+    )
+
+    steps: list[YamlValue] = []
+    for request in requests:
+        load_id = request.request.partition("/")[0]
+        if request.step or load_id not in kind_by_load:
+            continue
+        filing: YamlValue = {
+            "right": request.right,
+            "kind": kind_by_load[load_id],
+            "at_office": str(request.office),
+            "owner": next(iter(parties)),
         }
-        for request in requests
-        if not request.step and request.request.partition("/")[0] in kinds
-    ]
-    left: ScenarioData = {key: value for key, value in file.items() if key != "load"}
-    return {**left, "parties": parties, "steps": [*items(file, "steps"), *steps]}
+        steps.append({"id": request.right, "at": format_duration(request.due), "register": filing})
+
+    reduced: ScenarioData = {key: value for key, value in file.items() if key != "load"}
+    return {**reduced, "parties": parties, "steps": [*items(file, "steps"), *steps]}
 
 
 def short_names(file: ScenarioData) -> ScenarioData:
-    """Short ids: `step-1`, `fault-1`, and rights by letters. Checks keep theirs."""
-    new: dict[str, str] = {}
-    for section, word in (("steps", "step"), ("faults", "fault"), ("load", "load")):
-        for number, item in enumerate(items(file, section), 1):
-            filing = item.get("register")
-            right = bare(filing.get("right", "")) if section == "steps" and isinstance(filing, dict) else ""
+    """Give the entries short ids, such as `step-1`, `fault-1` and `right-1`. Expectations keep theirs."""
+    new_names: dict[str, str] = {}
+    for section, prefix in (("steps", "step"), ("faults", "fault"), ("load", "load")):
+        for number, entry in enumerate(items(file, section), 1):
+            right = _get_filed_right(entry) if section == "steps" else ""
             if right:
-                new.setdefault(right, f"right-{number}")
-            new.setdefault(bare(item.get("id", "")), f"{word}-{number}")
-    return {key: _renamed(value, new) if key in STORY else value for key, value in file.items()}
+                new_names.setdefault(right, f"right-{number}")
+            new_names.setdefault(bare(entry.get("id", "")), f"{prefix}-{number}")
+    return {key: _rename(value, new_names) if key in STORY else value for key, value in file.items()}
 
 
-def _renamed(value: YamlValue, new: dict[str, str]) -> YamlValue:
+def _rename(value: YamlValue, new_names: dict[str, str]) -> YamlValue:
     if isinstance(value, str):
-        return new.get(bare(value), value)
+        return new_names.get(bare(value), value)
     if isinstance(value, list):
-        return [_renamed(one, new) for one in value]
-    return {key: one if key in {"kind", "what"} else _renamed(one, new) for key, one in value.items()}
+        return [_rename(child, new_names) for child in value]
+    return {key: child if key in {"kind", "what"} else _rename(child, new_names) for key, child in value.items()}
 
 
-def _kind(load: dict[str, YamlValue]) -> YamlValue:
+def _get_load_kind(load: dict[str, YamlValue]) -> YamlValue:
     filing = load.get("register")
     return filing.get("kind", "design") if isinstance(filing, dict) else "design"
 
 
-def _first_office(file: ScenarioData) -> str:
+def _get_first_office(file: ScenarioData) -> str:
     offices = file["offices"]
     return next(iter(offices)) if isinstance(offices, dict) else bare(offices[0])
 
 
 def length(value: YamlValue) -> Micros:
-    """The value as a duration; 0 if it is none."""
-    found = duration(value) if isinstance(value, str) and value[:1] != '"' else 0
-    return 0 if isinstance(found, InvalidValue) else found
+    """Parse the value as a duration. Return 0 if it is not one."""
+    if not isinstance(value, str) or value.startswith('"'):
+        return 0
+    duration_us = duration(value)
+    return 0 if isinstance(duration_us, InvalidValue) else duration_us
 
 
-def _leaves(value: YamlValue, path: Path) -> Iterator[tuple[Path, str]]:
+def _list_scalars(value: YamlValue, path: Path) -> Iterator[tuple[Path, str]]:
     if isinstance(value, str):
         yield path, value
         return
-    for key, one in value.items() if isinstance(value, dict) else enumerate(value):
-        yield from _leaves(one, (*path, key))
+    children = value.items() if isinstance(value, dict) else enumerate(value)
+    for key, child in children:
+        yield from _list_scalars(child, (*path, key))
 
 
-def _at(value: YamlValue, path: Path) -> YamlValue:
+def _get_at_path(value: YamlValue, path: Path) -> YamlValue:
     for key in path:
         value = value[key]  # type: ignore[index]  # a path fits the file that it was made from
     return value
 
 
-def _changed(file: ScenarioData, path: Path, new: YamlValue | None) -> ScenarioData:
+def _set_at_path(file: ScenarioData, path: Path, new_value: YamlValue | None) -> ScenarioData:
     """Replace the value at this path, or remove it with None. A missing path is ignored."""
-    return cast("ScenarioData", _replaced(file, path, new))
+    return cast("ScenarioData", _replace_at_path(file, path, new_value))
 
 
-def _replaced(value: YamlValue, path: Path, new: YamlValue | None) -> YamlValue:
-    key, rest = path[0], path[1:]
+def _replace_at_path(value: YamlValue, path: Path, new_value: YamlValue | None) -> YamlValue:
+    key = path[0]
+    subpath = path[1:]
     if isinstance(value, list) and isinstance(key, int):
-        return [_replaced(one, rest, new) if number == key and rest else one for number, one in enumerate(value)]
+        children = list(value)
+        if subpath and 0 <= key < len(children):
+            children[key] = _replace_at_path(children[key], subpath, new_value)
+        return children
     if not isinstance(value, dict) or key not in value:
         return value
-    if rest:
-        return {name: _replaced(one, rest, new) if name == key else one for name, one in value.items()}
-    if new is None:
-        return {name: one for name, one in value.items() if name != key}
-    return {**value, key: new}
+    if subpath:
+        return {
+            name: _replace_at_path(child, subpath, new_value) if name == key else child for name, child in value.items()
+        }
+    if new_value is None:
+        return {name: child for name, child in value.items() if name != key}
+    return {**value, key: new_value}

@@ -1,7 +1,7 @@
 """Decide whether a smaller scenario reproduces a failure.
 
-The same check must fail with the same kind of sentence, and by the same rule. The scenario must also stay within the
-protocol's fault bound ("fair"): with too many liars or too few healthy offices, checks fail without any bug.
+The same check must fail with the same kind of message, and by the same rule. The scenario must also stay within the
+protocol's fault bound ("fair"): with too many Byzantine or too few healthy offices, checks fail without any bug.
 """
 
 from dataclasses import replace
@@ -31,14 +31,15 @@ CRASH: Final = "fault-in-ipchain"
 """The check name of a run that ended with an exception."""
 
 PLUGIN_CRASH: Final = "fault-in-plugin"
-"""The same for a mistake in the user's code."""
+"""The check name of a run that ended with an exception in a user's plugin."""
 
 
 class Goal(Struct, frozen=True):
-    """The failure to reproduce. `text` supplies the name and neighbouring files of the original.
+    """The failure to reproduce: its `check`, and the `kind` of its message.
 
-    `is_fair`: the original is within the fault bound, so candidates must be too. `is_timed`: the check has a deadline,
-    so candidates may not get less time or slower links.
+    `text` supplies the name and neighbouring files of the original. `is_fair`: the original is within the fault bound,
+    so candidates must be too. `is_timed`: the check has a deadline, so candidates may not get less time or slower
+    links.
     """
 
     check: str
@@ -50,7 +51,7 @@ class Goal(Struct, frozen=True):
 
 
 class Broken(Struct, frozen=True):
-    """A failure: the check, its observation and kind of sentence, its first time, and the trace hash."""
+    """A failure: the check, its message (`observed`) and kind of message, when it first failed, and the trace hash."""
 
     check: str
     observed: str
@@ -60,7 +61,10 @@ class Broken(Struct, frozen=True):
 
 
 def kind_of(observed: object) -> tuple[str, ...]:
-    """The keys of a sentence and of its nested sentences, and the rule that it names; no times, offices and figures."""
+    """Classify a failure's message by its key, the rule that it names and the keys of its nested sentences.
+
+    Times, offices and numbers are left out, so that the same failure in a smaller scenario has the same kind.
+    """
     if not isinstance(observed, Sentence):
         return ()
     rule = [str(observed.facts["rule"])] if observed.key == "audit.broken" else []
@@ -68,7 +72,7 @@ def kind_of(observed: object) -> tuple[str, ...]:
 
 
 def read(goal: Goal, text: str) -> Scenario | None:
-    """Parse a candidate; None if it is invalid."""
+    """Load a candidate scenario. Return None if it is invalid."""
     try:
         return load_text(replace(goal.text, source=text.encode()))
     except ScenarioError:
@@ -76,20 +80,23 @@ def read(goal: Goal, text: str) -> Scenario | None:
 
 
 def breaks(goal: Goal, text: str, wall_time_us: Micros | None = None) -> Broken | None:
-    """Run a candidate. None if it is invalid, unfair, or does not fail in the same way."""
+    """Run a candidate and return its failure, or None if it is invalid, unfair, or does not fail in the same way."""
     scenario = read(goal, text)
     if scenario is None or (goal.is_fair and not is_fair(scenario, goal.check)):
         return None
-    found = failure(scenario, goal.check, goal.signatures, wall_time_us)
-    return found if found is not None and (found.check, found.kind) == (goal.check, goal.kind) else None
+    new_failure = failure(scenario, goal.check, goal.signatures, wall_time_us)
+    if new_failure is None or (new_failure.check, new_failure.kind) != (goal.check, goal.kind):
+        return None
+    return new_failure
 
 
 def failure(
     scenario: Scenario, check: str, signatures: Signatures, wall_time_us: Micros | None = None
 ) -> Broken | None:
-    """Run the scenario and return the failure of this check, or without a name of the earliest `must` that fails.
+    """Run the scenario and return the failure of this check or, if `check` is empty, of the earliest failing `must`.
 
-    An exception inside ipchain is a failure of `CRASH`; its kind is its type and the lines that raised it.
+    Return None if there is no such failure, or if `wall_time_us` ran out. An exception inside ipchain is a failure of
+    `CRASH`; its kind is its type and the lines that raised it.
     """
     try:
         result = run_through(scenario, signatures=signatures, wall_time_us=wall_time_us)
@@ -103,52 +110,64 @@ def failure(
         return Broken(CRASH, f"{name} at {' > '.join(lines)}: {error}", (name, *lines), None, "")
     if wall_time_us is not None and result.ended == "budget":
         return None
-    wanted = (one for one in result.verdicts if (one.id == check if check else is_needed(one.severity)))
-    if not (broken := [one for one in wanted if one.finding is Finding.DOES_NOT_HOLD]):
+
+    if check:
+        verdicts = [verdict for verdict in result.verdicts if verdict.id == check]
+    else:
+        verdicts = [verdict for verdict in result.verdicts if is_needed(verdict.severity)]
+    failed_verdicts = [verdict for verdict in verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
+    if not failed_verdicts:
         return None
-    one = _earliest(scenario, broken)
-    return Broken(one.id, str(one.observed), kind_of(one.observed), one.first_bad_at, result.digest)
+    earliest = _find_earliest_failure(scenario, failed_verdicts)
+    return Broken(earliest.id, str(earliest.observed), kind_of(earliest.observed), earliest.first_bad_at, result.digest)
 
 
-def _earliest(scenario: Scenario, broken: list[Verdict]) -> Verdict:
-    """Later failures may only follow from it. At one instant, those of registers and deadlines follow from a fork."""
+def _find_earliest_failure(scenario: Scenario, failed_verdicts: list[Verdict]) -> Verdict:
+    """Find the first failure, because later ones may be mere consequences of it.
 
-    def guarantee(one: Verdict) -> str:
-        asked = expectation(scenario, one.id)
-        return asked.check.guarantee if asked and isinstance(asked.check, Always) else one.id
+    At the same instant, failures of registers and deadlines count as consequences of a fork.
+    """
 
-    def order(one: Verdict) -> tuple[bool, Micros, bool]:
-        at_us = scenario.duration_us if one.first_bad_at is None else one.first_bad_at
+    def get_guarantee(verdict: Verdict) -> str:
+        expected = expectation(scenario, verdict.id)
+        return expected.check.guarantee if expected and isinstance(expected.check, Always) else verdict.id
+
+    def rank(verdict: Verdict) -> tuple[bool, Micros, bool]:
+        at_us = scenario.duration_us if verdict.first_bad_at is None else verdict.first_bad_at
         # An `eventually` with evidence missed no deadline: it repeats a fork or a refusal.
-        return one.kind == "eventually" and bool(one.evidence), at_us, guarantee(one) not in ON_MESSAGES
+        is_repetition = verdict.kind == "eventually" and bool(verdict.evidence)
+        return is_repetition, at_us, get_guarantee(verdict) not in ON_MESSAGES
 
-    first, *later = sorted(broken, key=order)
-    # The audit may object one message before the same office votes twice. The two votes show that mistake whole.
-    is_double_vote = later and (guarantee(first), guarantee(later[0])) == (AUDITED, "votes-once")
+    first, *later = sorted(failed_verdicts, key=rank)
+    # The audit may object one message before the same office votes twice. The two votes show that mistake in full.
+    is_double_vote = later and (get_guarantee(first), get_guarantee(later[0])) == (AUDITED, "votes-once")
     return later[0] if is_double_vote and later[0].offices == first.offices else first
 
 
 def expectation(scenario: Scenario, check: str) -> Expectation | None:
-    """The expectation of that name; None for a built-in guarantee."""
-    return next((one for one in scenario.expect if one.id == check), None)
+    """Find the expectation of this name. Return None for a built-in guarantee."""
+    return next((expected for expected in scenario.expect if expected.id == check), None)
 
 
 def is_timed(scenario: Scenario, check: str) -> bool:
-    """True for a liveness check or a limit, False for a safety check."""
-    asked = expectation(scenario, check)
-    if asked is not None and asked.check == Always("steady-leader"):
+    """Return True for a liveness check or a limit, and False for a safety check."""
+    expected = expectation(scenario, check)
+    if expected is None:
+        return False
+    if expected.check == Always("steady-leader"):
         return True
-    return asked is not None and (asked.within_us is not None or asked.kind in {"eventually", "limit", "settles"})
+    return expected.within_us is not None or expected.kind in {"eventually", "limit", "settles"}
 
 
 def is_fair(scenario: Scenario, check: str) -> bool:
-    """True when the liars and the unavailable offices are within the bounds of each protocol and link."""
+    """Return whether the Byzantine and the unavailable offices are within the bounds of each protocol and link."""
     if scenario.ledgers:
-        return links_promise(scenario) and all(is_fair(part, check) for part in ledgers_of(scenario))
-    asked = expectation(scenario, check)
-    if asked is not None and isinstance(asked.check, Eventually) and asked.check.offices:
+        return links_promise(scenario) and all(is_fair(ledger, check) for ledger in ledgers_of(scenario))
+
+    expected = expectation(scenario, check)
+    if expected is not None and isinstance(expected.check, Eventually) and expected.check.offices:
         members = scenario.consensus.members
-        away = len(set(members) - set(asked.check.offices))
-        if away > MODELS[scenario.consensus.model].tolerated(len(members)):
+        unavailable_count = len(set(members) - set(expected.check.offices))
+        if unavailable_count > MODELS[scenario.consensus.model].tolerated(len(members)):
             return False
     return is_within_fault_bound(scenario)

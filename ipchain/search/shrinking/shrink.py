@@ -58,15 +58,17 @@ class Size:
 
     @property
     def total(self) -> int:
-        """All together."""
+        """The sum of all four counts."""
         return self.offices + self.steps + self.faults + self.filings
 
 
 @dataclass(frozen=True, slots=True)
 class Shrunk:
-    """The smallest scenario found that breaks `check`. `body` is the file without its header.
+    """The smallest scenario found that breaks `check`, with the message `observed`.
 
-    `is_whole` is False when the time budget ended the search.
+    `body` is the file without its header, and `outline` its digest without times and seed. `played` counts the
+    candidates that were run. `is_whole` is False when the time budget ended the search. `most_bytes` is the limit on
+    the file's size.
     """
 
     check: str
@@ -84,32 +86,37 @@ class Shrunk:
 
     @property
     def name(self) -> str:
-        """The name of its file: the same for the same finding."""
+        """The name of its file, which is the same for the same failure."""
         return f"{self.check}-{self.outline[:8]}{SUFFIX}"
 
     @property
     def longer_name(self) -> str:
-        """The same with the digest of everything, moments and seed included."""
+        """The name with a further digest of the whole body, including times and seed."""
         return f"{self.check}-{self.outline[:8]}-{hashlib.sha256(self.body.encode()).hexdigest()[:8]}{SUFFIX}"
 
     @property
     def changes(self) -> str:
         """How much smaller it is: `Offices 5 -> 4, steps 8 -> 1, ...`."""
-        words = ("offices", "steps", "faults", "filings")
-        pairs = (f"{word} {getattr(self.before, word)} -> {getattr(self.after, word)}" for word in words)
+        fields = ("offices", "steps", "faults", "filings")
+        pairs = (f"{field} {getattr(self.before, field)} -> {getattr(self.after, field)}" for field in fields)
         return ", ".join(pairs).capitalize()
 
     def text(self, path: str) -> str:
-        """The whole file, to be written at `path`. The header is shortened to stay within `most_bytes`."""
-        more = "" if self.is_whole else " The time ran out."
-        flag = " --allow-code" * any(name.endswith(".py") for name, _ in self.inputs)
-        full = (
-            f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{more}\n"
+        """Format the whole file, to be written at `path`. Shorten or drop the header to stay within `most_bytes`."""
+        timeout_note = "" if self.is_whole else " The time ran out."
+        has_code = any(name.endswith(".py") for name, _ in self.inputs)
+        flag = " --allow-code" if has_code else ""
+        full_header = (
+            f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{timeout_note}\n"
             f"# From {self.origin}, ipchain {VERSION}. {self.changes}.\n"
             f"# Reproduce: ipchain run {shlex.quote(path)}{flag}\n"
         )
-        texts = (header + self.body for header in (full, f"# Written by ipchain shrink.\n# From {self.origin}.\n"))
-        return next((text for text in texts if len(text.encode()) <= self.most_bytes), self.body)
+        short_header = f"# Written by ipchain shrink.\n# From {self.origin}.\n"
+
+        for header in (full_header, short_header):
+            if len((header + self.body).encode()) <= self.most_bytes:
+                return header + self.body
+        return self.body
 
 
 def shrink(
@@ -120,81 +127,106 @@ def shrink(
     where: WorkerPool = EVERYWHERE,
     signatures: Signatures = "ideal",
 ) -> Shrunk | None:
-    """Shrink for this check, or for the earliest failing `must`. None if nothing fails.
+    """Shrink the scenario for this check, or for the earliest failing `must`. Return None if nothing fails.
 
-    When no time is `left`, the smallest scenario so far is returned.
+    When no time is `left`, return the smallest scenario so far. The candidates run in the worker pool `where`.
     """
-    original, scenario = scenario, with_chaos(scenario)
-    first = failure(scenario, check, signatures)
-    if first is None:
+    original = scenario
+    scenario = with_chaos(scenario)
+    first_failure = failure(scenario, check, signatures)
+    if first_failure is None:
         return None
-    is_free, check = not check, first.check
+
+    may_choose_check = not check
+    check = first_failure.check
     text = replace(source_of(scenario, allow_large=True), overrides=())
-    goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
-    file = file_of(dump_resolved_yaml(_without_made_captions(scenario)))
+    goal = Goal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
+    file = file_of(dump_resolved_yaml(_without_generated_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
-    if is_free and check in {CRASH, PLUGIN_CRASH} and (earlier := _before_crash(goal, file, scenario, left)):
-        file, first = earlier
-        check = first.check
-        goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed=False)
-        original = replace(original, source=b"")  # its text ends with the exception
+
+    if may_choose_check and check in {CRASH, PLUGIN_CRASH}:
+        earlier_failure = _find_failure_before_crash(goal, file, scenario, left)
+        if earlier_failure is not None:
+            file, first_failure = earlier_failure
+            check = first_failure.check
+            goal = Goal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed=False)
+            original = replace(original, source=b"")  # the original file would end with the exception
     file["title"] = json.dumps(f"Breaks {check}")
-    search = Search(goal, file, first, left, where)
-    source = _self_contained_source(original, goal)
-    most_bytes = len(source.encode()) or sys.maxsize
+
+    search = Search(goal, file, first_failure, left, where)
+    source = _get_self_contained_source(original, goal)
+    max_bytes = len(source.encode()) or sys.maxsize
     with search.workers:
-        is_whole = search.shrink()
-        body = next((one for one in map(text_of, search.results()) if len(one.encode()) <= most_bytes), source)
-    broken, again, small = breaks(goal, body), breaks(goal, body), read(goal, body)
-    if small is None or broken is None or again is None or broken.digest != again.digest:
-        raise InvariantViolation("shrinking.breaks-again", first=broken, second=again, scenario=body)
+        is_complete = search.shrink()
+        bodies = map(text_of, search.results())
+        body = next((candidate for candidate in bodies if len(candidate.encode()) <= max_bytes), source)
+
+    # The result must fail twice, with the same trace.
+    first_run = breaks(goal, body)
+    second_run = breaks(goal, body)
+    small_scenario = read(goal, body)
+    if small_scenario is None or first_run is None or second_run is None or first_run.digest != second_run.digest:
+        raise InvariantViolation("shrinking.breaks-again", first=first_run, second=second_run, scenario=body)
     return Shrunk(
         check=check,
-        observed=broken.observed,
+        observed=first_run.observed,
         body=body,
         outline=outline(check, file_of(body)),
         before=size_of(scenario),
-        after=size_of(with_chaos(small)),
+        after=size_of(with_chaos(small_scenario)),
         origin=f"{scenario.name}{SUFFIX}, seed {scenario.seed}",
         played=search.played,
-        is_whole=is_whole,
-        most_bytes=most_bytes,
-        inputs=files_beside(small) if small.plugins else small.beside,
+        is_whole=is_complete,
+        most_bytes=max_bytes,
+        inputs=files_beside(small_scenario) if small_scenario.plugins else small_scenario.beside,
     )
 
 
-def _before_crash(
-    goal: Goal, file: ScenarioData, scenario: Scenario, left: TimeLeft
+def _find_failure_before_crash(
+    goal: Goal, file: ScenarioData, scenario: Scenario, time_left: TimeLeft
 ) -> tuple[ScenarioData, Broken] | None:
-    """A shorter run in which a guarantee breaks before the exception, which hides all verdicts. Found by bisection."""
-    file = {**file, "expect": [one for one in items(file, "expect") if "always" in one and "within" not in one]}
-    holds_us, raises_us = 0, scenario.duration_us
-    while raises_us - holds_us > MILLISECOND and left() != 0:
-        end_us = (holds_us + raises_us) // 2
-        short = ended(file, end_us)
-        for section in sorted(file.keys() & {"steps", "faults"}):  # and whatever names one that is gone
-            short = without(short, section, {*named(file, section)} - {*named(short, section)})
-        candidate = read(goal, text_of(short))
-        found = None if candidate is None else failure(candidate, "", goal.signatures)
-        if found is not None and found.check == goal.check:
-            raises_us = end_us
-        elif found is not None and (found.at_us or end_us) < end_us and not is_timed(scenario, found.check):
-            return short, found
+    """Find by bisection a shorter run in which a guarantee breaks before the exception, which hides all verdicts.
+
+    Return its file and failure, or None if there is none.
+    """
+    file = {**file, "expect": [entry for entry in items(file, "expect") if "always" in entry and "within" not in entry]}
+    passes_us = 0
+    crashes_us = scenario.duration_us
+    while crashes_us - passes_us > MILLISECOND and time_left() != 0:
+        end_us = (passes_us + crashes_us) // 2
+        truncated = ended(file, end_us)
+        # Also remove whatever refers to a step or fault that was cut off.
+        for section in sorted(file.keys() & {"steps", "faults"}):
+            truncated = without(truncated, section, {*named(file, section)} - {*named(truncated, section)})
+
+        candidate = read(goal, text_of(truncated))
+        new_failure = None if candidate is None else failure(candidate, "", goal.signatures)
+        if new_failure is None:
+            passes_us = end_us
+        elif new_failure.check == goal.check:
+            crashes_us = end_us
+        elif (new_failure.at_us or end_us) < end_us and not is_timed(scenario, new_failure.check):
+            return truncated, new_failure
         else:
-            holds_us = end_us
+            passes_us = end_us
     return None
 
 
-def _self_contained_source(scenario: Scenario, goal: Goal) -> str:
-    """The original file, if it alone describes this run; else empty. The result is never longer than this."""
+def _get_self_contained_source(scenario: Scenario, goal: Goal) -> str:
+    """Return the original file if it alone describes this run, else an empty string.
+
+    The shrunk file is never longer than this one.
+    """
     source = scenario.source.decode(errors="replace")
-    found = read(goal, source)
-    if found is None or found.compare is not None or "extends" in file_of(source):
+    reloaded = read(goal, source)
+    if reloaded is None or reloaded.compare is not None or "extends" in file_of(source):
         return ""
-    if file_of(dump_resolved_yaml(replace(found, seed=scenario.seed))) != file_of(dump_resolved_yaml(scenario)):
+    if file_of(dump_resolved_yaml(replace(reloaded, seed=scenario.seed))) != file_of(dump_resolved_yaml(scenario)):
         return ""
-    return source if found.seed == scenario.seed else text_of({**file_of(source), "seed": str(scenario.seed)})
+    if reloaded.seed == scenario.seed:
+        return source
+    return text_of({**file_of(source), "seed": str(scenario.seed)})
 
 
 def size_of(scenario: Scenario) -> Size:
@@ -206,28 +238,32 @@ def size_of(scenario: Scenario) -> Size:
     return Size(len(scenario.offices), len(scenario.steps), len(scenario.faults), ceil(filings))
 
 
-def _without_made_captions(scenario: Scenario) -> Scenario:
+def _without_generated_captions(scenario: Scenario) -> Scenario:
     """Drop generated captions, which may name offices that are removed later."""
-    names = Names({one.code: one.name for one in scenario.offices}, {one.id: one.name for one in scenario.parties})
-    return replace(
-        scenario,
-        steps=tuple(
-            replace(one, say="") if one.say == step_caption(one.verb, one.act, names, one.readers) else one
-            for one in scenario.steps
-        ),
-        faults=tuple(replace(one, say="") if one.say == fault_caption(one, names) else one for one in scenario.faults),
+    names = Names(
+        {office.code: office.name for office in scenario.offices}, {party.id: party.name for party in scenario.parties}
     )
+    steps = tuple(
+        replace(step, say="") if step.say == step_caption(step.verb, step.act, names, step.readers) else step
+        for step in scenario.steps
+    )
+    faults = tuple(
+        replace(fault, say="") if fault.say == fault_caption(fault, names) else fault for fault in scenario.faults
+    )
+    return replace(scenario, steps=steps, faults=faults)
 
 
 def outline(check: str, file: ScenarioData) -> str:
-    """The digest of a finding without its moments, lengths of time and seed."""
-    said = {key: _without_times(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
-    return hashlib.sha256(json.dumps([check, said], sort_keys=True).encode()).hexdigest()
+    """Hash the check and the file, ignoring its title, seed, times and durations."""
+    content = {key: _without_times(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
+    return hashlib.sha256(json.dumps([check, content], sort_keys=True).encode()).hexdigest()
 
 
 def _without_times(value: YamlValue) -> YamlValue:
+    """Replace every duration in the value by the same placeholder."""
     if isinstance(value, list):
-        return [_without_times(one) for one in value]
+        return [_without_times(child) for child in value]
     if isinstance(value, dict):
-        return {key: _without_times(one) for key, one in value.items()}
-    return value if value[:1] == '"' or isinstance(duration(value), InvalidValue) else "a while"
+        return {key: _without_times(child) for key, child in value.items()}
+    is_duration = not value.startswith('"') and not isinstance(duration(value), InvalidValue)
+    return "a while" if is_duration else value
