@@ -1,4 +1,4 @@
-"""Times, shares and other amounts in sentences.
+"""Format times, shares and other amounts for sentences.
 
 An amount is first written in English notation (`2 min 30 s`). A language replaces only the units, so all languages
 show the same digits.
@@ -29,7 +29,7 @@ class Amount(Struct, frozen=True):
     unit: Unit
 
     def in_language(self, language: Language) -> str:
-        """The value with its unit."""
+        """Format the value with its unit in this language."""
         return translate_units(figure(self.value, self.unit), language)
 
 
@@ -37,16 +37,21 @@ def translate_units(notation: str, language: Language) -> str:
     """Replace the units in `2 min 30 s`, `75 %` or `3 / s` by those of the language's section `units`."""
     units = section(language, "units")
 
-    def replace(found: re.Match[str]) -> str:
-        unit, more = found["unit"], found["more"] or ""
-        text = (more and units.get(f"{unit}+")) or units.get(unit)
-        return text.replace("{count}", found["count"]) + more if text else found[0]
+    def replace(match: re.Match[str]) -> str:
+        unit = match["unit"]
+        separator = match["more"] or ""
+        # A key such as `min+` is the unit's form when another quantity follows.
+        unit_template = units.get(f"{unit}+") if separator else None
+        unit_template = unit_template or units.get(unit)
+        if not unit_template:
+            return match[0]
+        return unit_template.replace("{count}", match["count"]) + separator
 
     return _QUANTITY.sub(replace, notation) if units else notation
 
 
 def readable(time_us: Micros) -> str:
-    """A duration or moment in the largest fitting unit, exact to a millisecond above 1 s: `1.2 s`, `2 min 30 s`."""
+    """Format a duration or time in the largest fitting unit: `1.2 s`, `2 min 30 s`. Above 1 s, drop microseconds."""
     if time_us < 0:
         return f"-{readable(-time_us)}"
     if time_us == 0:
@@ -54,22 +59,25 @@ def readable(time_us: Micros) -> str:
     if time_us < MILLISECOND:
         return f"{time_us} us"
     if time_us < SECOND:
-        return f"{_decimal(time_us, MILLISECOND)} ms"
-    minutes, rest = divmod(time_us, MINUTE)
+        return f"{_format_decimal(time_us, MILLISECOND)} ms"
+
+    minutes, remainder_us = divmod(time_us, MINUTE)
+    remainder_ms = remainder_us // MILLISECOND
     if not minutes:
-        return f"{_decimal(rest // MILLISECOND, 1_000)} s"
-    rest -= rest % MILLISECOND
-    return f"{minutes} min" + (f" {_decimal(rest // MILLISECOND, 1_000)} s" if rest else "")
+        return f"{_format_decimal(remainder_ms, 1_000)} s"
+    if not remainder_ms:
+        return f"{minutes} min"
+    return f"{minutes} min {_format_decimal(remainder_ms, 1_000)} s"
 
 
 def share(value: Fraction) -> str:
-    """A share as a percentage, to the hundredth of a per cent, cut off and not rounded up: `99.99 %`."""
+    """Format a share as a percentage, rounded down to two decimals: `99.99 %`."""
     hundredths = value.numerator * 10_000 // value.denominator
-    return f"{_decimal(hundredths, 100)} %"
+    return f"{_format_decimal(hundredths, 100)} %"
 
 
 def figure(value: Fraction, unit: Unit) -> str:
-    """A figure in the unit of its metric, for people: cut off after three decimals, times after milliseconds."""
+    """Format a value in the unit of its metric, truncated to three decimals."""
     match unit:
         case "time":
             return readable(int(value)) if value < HOUR else f"{number(value / HOUR)} h"
@@ -78,8 +86,8 @@ def figure(value: Fraction, unit: Unit) -> str:
         case "per second":
             return f"{number(value)} / s"
         case "bytes":
-            each, name = next((size for size in LARGE_SIZES if value >= size[0]), (1, "B"))
-            return f"{number(value / each)} {name}"
+            unit_bytes, symbol = next((size for size in LARGE_SIZES if value >= size[0]), (1, "B"))
+            return f"{number(value / unit_bytes)} {symbol}"
         case "entries":
             return f"{number(value)} {'entry' if value == 1 else 'entries'}"
         case "count" | "kappa":
@@ -87,30 +95,36 @@ def figure(value: Fraction, unit: Unit) -> str:
 
 
 def number(value: Fraction) -> str:
-    """A number with at most three decimals, cut off: `12`, `3.125`."""
+    """Format a number, truncated to three decimals: `12`, `3.125`."""
     if value < 0:
         return f"-{number(-value)}"
-    return _decimal(value.numerator * 1_000 // value.denominator, 1_000)
+    return _format_decimal(value.numerator * 1_000 // value.denominator, 1_000)
 
 
 def rate_figure(rate: float) -> str:
-    """A measured rate, whole from 100 on, else with three digits: `1,400`, `2.05`."""
+    """Format a measured rate, as an integer from 100 on and otherwise with three digits: `1,400`, `2.05`."""
     return f"{rate:,.0f}" if rate >= 100 else f"{rate:.3g}"
 
 
 def format_count(count: int, singular: str, plural: str = "") -> str:
-    """`1 run`, `3 runs`, for messages that exist only in English. A template says `{count} {count:run|runs}`."""
-    return f"{count} {singular if count == 1 else plural or singular + 's'}"
+    """Format `1 run` or `3 runs`, for messages that exist only in English.
+
+    A template says `{count} {count:run|runs}` instead.
+    """
+    if count == 1:
+        return f"{count} {singular}"
+    return f"{count} {plural or singular + 's'}"
 
 
-def _decimal(amount: int, unit: int) -> str:
-    whole, rest = divmod(amount, unit)
-    if not rest:
-        return str(whole)
+def _format_decimal(amount: int, unit: int) -> str:
+    """Format `amount / unit` exactly, without trailing zeros. `unit` is a power of ten."""
+    integer_part, remainder = divmod(amount, unit)
+    if not remainder:
+        return str(integer_part)
     digits = len(str(unit)) - 1
-    return f"{whole}.{rest:0{digits}d}".rstrip("0")
+    return f"{integer_part}.{remainder:0{digits}d}".rstrip("0")
 
 
 def in_currency(amount: int, currency: str) -> str:
-    """An amount of money, alike in every language: `1,000 USD`."""
+    """Format an amount of money, the same in every language: `1,000 USD`."""
     return f"{amount:,} {currency}"

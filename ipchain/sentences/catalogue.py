@@ -1,4 +1,4 @@
-"""Reads the language files: `en.toml`, `zh.toml` and any other `<code>.toml` in this package.
+"""Read the language files: `en.toml`, `zh.toml` and any other `<code>.toml` in this package.
 
 A file consists of `[section]` tables of templates. A section is parsed when it is first used, so a command pays only
 for the sentences it shows. A key that a language lacks falls back to English.
@@ -30,68 +30,75 @@ LANGUAGES: Final = (ENGLISH, *sorted(_FILES.keys() - {ENGLISH}))
 _HEADING: Final = re.compile(r"\n\[([a-z-]+)\]")
 _ROW: Final = re.compile(r"\n[^#\n]")
 _PLAIN_ROW: Final = re.compile(r"""\n"?([\w.:+-]+)"? = (?:"((?:[^"\\\n]++|\\")*)"|'([^'\n]*)')(?=\n|$)""")
-"""A key and one line of text in double or single quotes, with no escape but that of a quote."""
+"""A key and one line of text in double or single quotes, in which only quotes are escaped."""
 
 
 def language_of(code: str) -> Language:
-    """Check a code that a user gave. Raises UsageError if the language has no file."""
+    """Validate a language code that a user gave. Raise UsageError if the language has no file."""
     if code not in LANGUAGES:
-        known = ", ".join(f"{one} ({section(one, 'language').get('name', one)})" for one in LANGUAGES)
-        raise UsageError(f"there is no page in the language '{code}'; languages: {known}")
+        available = ", ".join(
+            f"{language} ({section(language, 'language').get('name', language)})" for language in LANGUAGES
+        )
+        raise UsageError(f"there is no page in the language '{code}'; languages: {available}")
     return code
 
 
 def or_english(code: str) -> Language:
-    """This language if it has a file, else English."""
+    """Return this language if it has a file, else English."""
     return code if code in LANGUAGES else ENGLISH
 
 
 def language_tag(language: Language) -> str:
-    """The BCP 47 tag for HTML's `lang` attribute."""
+    """Return the BCP 47 tag for HTML's `lang` attribute."""
     return section(language, "language").get("tag", language)
 
 
-def find(language: Language, name: str, key: str) -> str | None:
-    """The template for a key of section `name`: in this language, else in English, else None."""
-    found = section(language, name).get(key)
-    return section(ENGLISH, name).get(key) if found is None else found
+def find(language: Language, section_name: str, key: str) -> str | None:
+    """Find the template for a key in this language, else in English. Return None if neither has it."""
+    text = section(language, section_name).get(key)
+    return section(ENGLISH, section_name).get(key) if text is None else text
 
 
-def template(language: Language, name: str, key: str) -> str:
-    """Like `find`, for a key that must exist."""
-    found = find(language, name, key)
-    if found is None:
-        raise InvariantViolation("sentences.key-known", section=name, key=key)
-    return found
+def template(language: Language, section_name: str, key: str) -> str:
+    """Return the template for a key that must exist, in this language or else in English."""
+    text = find(language, section_name, key)
+    if text is None:
+        raise InvariantViolation("sentences.key-known", section=section_name, key=key)
+    return text
 
 
 def word(language: Language, kind: str, code: str) -> str:
-    """A word of a closed list, such as the `state` `registered`. Without an entry, the code is the word."""
+    """Translate a word of a closed list, such as `registered` of the kind `state`. Return an unknown code as it is."""
     return find(language, f"word-{kind}", code) or code
 
 
 @cache
 def section(language: Language, name: str) -> Mapping[str, str]:
-    """One section as this language has it, without fallback. An inline table gives the keys `row.field`."""
-    source = _sources(language).get(name, "")
-    plain = _PLAIN_ROW.findall(source)
-    if len(plain) == len(_ROW.findall(source)):  # tomllib takes ten times as long, and every command would pay
-        return {key: double.replace('\\"', '"') or single for key, double, single in plain}
-    found: dict[str, str] = {}
+    """Load the templates of one section, without fallback to English. An inline table gives keys `row.field`."""
+    source = _read_sections(language).get(name, "")
+    # Most sections have only plain rows. tomllib takes ten times as long, and every command would pay for that.
+    plain_rows = _PLAIN_ROW.findall(source)
+    if len(plain_rows) == len(_ROW.findall(source)):
+        return {
+            key: double_quoted.replace('\\"', '"') or single_quoted for key, double_quoted, single_quoted in plain_rows
+        }
+
+    templates: dict[str, str] = {}
     for key, value in tomllib.loads(source).items():
         if isinstance(value, dict):
-            found.update({f"{key}.{field}": text for field, text in value.items()})
+            templates.update({f"{key}.{field}": text for field, text in value.items()})
         else:
-            found[key] = value
-    return found
+            templates[key] = value
+    return templates
 
 
 def catalogue(language: Language) -> Mapping[str, str]:
-    """All templates of a language by `section.key`, without fallback."""
-    return {f"{name}.{key}": text for name in _sources(language) for key, text in section(language, name).items()}
+    """Load all templates of a language by `section.key`, without fallback to English."""
+    return {f"{name}.{key}": text for name in _read_sections(language) for key, text in section(language, name).items()}
 
 
 @cache
-def _sources(language: Language) -> Mapping[str, str]:
+def _read_sections(language: Language) -> Mapping[str, str]:
+    """Read a language file, and return the unparsed text of each section by its name."""
     _, *parts = _HEADING.split("\n" + _FILES[language].read_text(encoding="utf-8-sig"))
     return dict(zip(parts[::2], parts[1::2], strict=True))

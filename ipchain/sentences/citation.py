@@ -1,11 +1,11 @@
-"""Cites a legal fact: its source and article, and whether that is the law of another kind of right."""
+"""Cite a legal fact: its source and article, and whether that is the law of another kind of right."""
 
 from ipchain.rights.legal_profile import Fact
 from ipchain.sentences.sentence import Section
 
 
 def cited(fact: Fact[object]) -> str:
-    """The source and article of a fact that `LegalProfile.fact` gave, as a fact for a sentence in any language."""
+    """Cite the source and article of a fact from `LegalProfile.fact`. The result can be used in any language."""
     source = with_article(fact.source, fact.article)
     if fact.borrowed_from is None:
         return source
@@ -13,8 +13,10 @@ def cited(fact: Fact[object]) -> str:
 
 
 def with_article(source: str, article: str) -> str:
-    """The source with the article after it, unless its name has that already."""
-    whole, bracket, paragraph = article.partition("(")
-    if article not in source and source.endswith(whole):
+    """Append the article to the name of a source, or only the part of it that the name lacks."""
+    if article in source:
+        return source
+    article_number, bracket, paragraph = article.partition("(")
+    if source.endswith(article_number):
         return f"{source}{bracket}{paragraph}"
-    return source if article in source else f"{source}, {article}"
+    return f"{source}, {article}"

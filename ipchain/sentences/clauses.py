@@ -1,4 +1,4 @@
-"""The building blocks of an answer, from the catalogue's sections `answer` and `legal_clause`.
+"""Build and combine the clauses of an answer, from the sections `answer`, `ask` and `law` of the language files.
 
 A clause begins in lower case and has no full stop; `as_sentence` gives it both.
 """
@@ -20,8 +20,8 @@ question_clause: Final = Section("ask")
 legal_clause: Final = Section("law")
 """The clauses that make a legal claim. `tests/answers/legal_model.py` must have a check for each."""
 
-_OF_THEIR_OWN_DAY: Final = ("priority-", "law-priority", "asked-", "deposit-")
-"""Legal clauses that tell of an event. All others speak of the last day of the run."""
+_EVENT_CLAUSE_PREFIXES: Final = ("priority-", "law-priority", "asked-", "deposit-")
+"""The key prefixes of legal clauses about a past event. All others describe the last day of the run."""
 
 MOST_LISTED: Final = 8
 """A longer list ends with "and 5 more"."""
@@ -46,79 +46,86 @@ _COMMON_WORDS: Final = frozenset(
     }
     | {"For", "Nothing", "Only", "Sooner", "The", "This", "Too", "Whether", "While", "Within"}
 )
+"""First words that are not names, and so lose their capital inside a sentence."""
 
 
 def make_literal_clause(text: str | LocalizedText) -> Sentence:
-    """A text as a clause, on one line."""
+    """Wrap a text as a clause, on one line."""
     return answer_clause("plain", text=" ".join(text.split()) if isinstance(text, str) else text)
 
 
 def join_with_and(items: Iterable[Sentence]) -> Sentence:
-    """`a, b and c`."""
-    every = tuple(items)
-    if len(every) > MOST_LISTED:
-        return answer_clause("list-and-more", items=every[: MOST_LISTED - 2], count=len(every) - MOST_LISTED + 2)
-    return answer_clause("list", items=every)
+    """Join clauses as `a, b and c`. Abbreviate a list of more than `MOST_LISTED`."""
+    clauses = tuple(items)
+    if len(clauses) > MOST_LISTED:
+        listed_count = MOST_LISTED - 2
+        return answer_clause("list-and-more", items=clauses[:listed_count], count=len(clauses) - listed_count)
+    return answer_clause("list", items=clauses)
 
 
 def join_clauses(clauses: Iterable[Sentence | None]) -> Sentence:
-    """`a; b; c`, without those that are None."""
+    """Join clauses as `a; b; c`, leaving out those that are None."""
     return answer_clause("clauses", clauses=tuple(filter(None, clauses)))
 
 
 def dated(clause: Sentence, on: date, key: str = "as-of") -> Sentence:
-    """The clause with the day of which it speaks, if it makes a legal claim."""
-    return (
-        answer_clause(key, clause=clause, day=format_date(on), iso=on.isoformat())
-        if makes_legal_claim(clause)
-        else clause
-    )
+    """Add to a clause the date as of which it holds, if it makes a legal claim."""
+    if not makes_legal_claim(clause):
+        return clause
+    return answer_clause(key, clause=clause, day=format_date(on), iso=on.isoformat())
 
 
 def makes_legal_claim(fact: object) -> bool:
-    """True for a clause, or any of several, that states the law as of the last day of the run."""
+    """Return whether a clause, or any clause nested in it, states the law as of the last day of the run."""
     if isinstance(fact, tuple):
         return any(map(makes_legal_claim, fact))
     if not isinstance(fact, Sentence):
         return False
     if fact.section == legal_clause.name:
-        return not fact.key.startswith(_OF_THEIR_OWN_DAY)
+        return not fact.key.startswith(_EVENT_CLAUSE_PREFIXES)
     return any(map(makes_legal_claim, fact.facts.values()))
 
 
 def as_sentence(clause: Sentence, key: str = "sentence") -> LocalizedText:
-    """The clause with a capital and a full stop, or as a `question`. A name such as `eBay` keeps its spelling."""
-    said = answer_clause(key, clause=clause)
+    """Give a clause a capital and a full stop, or a question mark with the key `question`.
+
+    A name such as `eBay` keeps its spelling.
+    """
+    sentence = answer_clause(key, clause=clause)
 
     def write(language: Language) -> str:
-        text = said.text(language)
-        return text[0].upper() + text[1:] if text.partition(" ")[0].islower() else text
+        text = sentence.text(language)
+        first_word = text.partition(" ")[0]
+        return text[0].upper() + text[1:] if first_word.islower() else text
 
     return in_every_language(write)
 
 
-def as_clause(said: str | LocalizedText) -> Sentence:
-    """A sentence without its full stop, and in lower case if it begins with a common word and not with a name."""
+def as_clause(sentence: str | LocalizedText) -> Sentence:
+    """Turn a sentence into a clause: drop its full stop, and its capital if it begins with a common word."""
 
     def write(language: Language) -> str:
-        text = translate(said, language).rstrip(".\N{IDEOGRAPHIC FULL STOP}")
-        return text[:1].lower() + text[1:] if text.partition(" ")[0].rstrip(",") in _COMMON_WORDS else text
+        text = translate(sentence, language).rstrip(".\N{IDEOGRAPHIC FULL STOP}")
+        first_word = text.partition(" ")[0].rstrip(",")
+        return text[:1].lower() + text[1:] if first_word in _COMMON_WORDS else text
 
     return make_literal_clause(in_every_language(write))
 
 
 def reason(code: str, verb: str = "") -> Sentence:
-    """Why something was refused; the code itself where it has no sentence."""
-    said = of_step(code, verb) or OF_VOTES.get(code) or OF_REQUESTS.get(code)
-    return make_literal_clause(code) if said is None else as_clause(said)
+    """Describe why something was refused. Use the reason code itself where it has no sentence."""
+    sentence = of_step(code, verb) or OF_VOTES.get(code) or OF_REQUESTS.get(code)
+    return make_literal_clause(code) if sentence is None else as_clause(sentence)
 
 
 def format_date(on: date) -> Sentence:
-    """`12 July 2026`."""
+    """Format a date as `12 July 2026`."""
     return Section("language")("date", day=on.day, month=on.month, year=on.year)
 
 
 def round_duration(time_us: Micros, *, up: bool = False) -> Micros:
-    """Two digits below 10 s, whole seconds above. A bound is rounded `up`, so that it stays true."""
-    unit = min(SECOND, int(10 ** max(0, len(str(time_us)) - 2)))
-    return (time_us + (unit - 1 if up else unit // 2)) // unit * unit
+    """Round to two digits below 10 s, and to whole seconds above. Round a bound `up`, so that it stays true."""
+    dropped_digits = max(0, len(str(time_us)) - 2)
+    unit_us = min(SECOND, int(10**dropped_digits))
+    offset_us = unit_us - 1 if up else unit_us // 2
+    return (time_us + offset_us) // unit_us * unit_us

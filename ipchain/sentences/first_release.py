@@ -1,4 +1,4 @@
-"""Sentences as the first release pickled them. `ipchain.old_names` leads here."""
+"""Unpickle the sentences that the first release stored. `ipchain.old_names` redirects their class names here."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -13,23 +13,23 @@ from ipchain.sentences.sentence import Sentence
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """Pickle fills a dataclass after making it, which a struct does not allow."""
+    """The old form of `amounts.Amount`. Pickle sets its fields after creating it, which a struct does not allow."""
 
     value: Fraction
     unit: amounts.Unit
 
 
 def observed(english: str, key: str, facts: Mapping[str, object]) -> Sentence:
-    """The sentence of today for one that had no section."""
-    return Sentence(english, "observed", key, {name: _of_today(fact) for name, fact in facts.items()})
+    """Convert an old sentence, which had no section, to a `Sentence` of the section `observed`."""
+    return Sentence(english, "observed", key, {name: _convert_fact(fact) for name, fact in facts.items()})
 
 
 def said(*fields: str | bool) -> LocalizedText:
-    """The stored text of today for one whose fields were positional."""
+    """Convert an old stored text, whose fields were positional, to a `LocalizedText`."""
     return convert(dict(zip(("en", "zh", "own"), fields, strict=True)), LocalizedText)
 
 
-def _of_today(fact: object) -> object:
+def _convert_fact(fact: object) -> object:
     if isinstance(fact, Amount):
         return amounts.Amount(fact.value, fact.unit)
-    return tuple(map(_of_today, fact)) if isinstance(fact, tuple) else fact
+    return tuple(map(_convert_fact, fact)) if isinstance(fact, tuple) else fact

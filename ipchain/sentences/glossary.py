@@ -1,4 +1,4 @@
-"""The glossary, from the catalogue's section `terms`. Pages and `ipchain explain` read it.
+"""Read the glossary from the section `terms` of the language files, for the pages and for `ipchain explain`.
 
 There is one row per meaning: a word that means different things in law and in consensus has several rows.
 """
@@ -20,21 +20,23 @@ class Sense(Struct, frozen=True):
 
 @cache
 def glossary(language: Language = ENGLISH) -> tuple[Sense, ...]:
-    """All rows, in the order of the English file."""
-    rows = (key.removesuffix(".term") for key in section(ENGLISH, "terms") if key.endswith(".term"))
-    return tuple(
-        Sense(*(template(language, "terms", f"{row}.{field}") for field in ("term", "area", "meaning"))) for row in rows
-    )
+    """Load all rows of the glossary, in the order of the English file."""
+    row_keys = [key.removesuffix(".term") for key in section(ENGLISH, "terms") if key.endswith(".term")]
+    senses = []
+    for row_key in row_keys:
+        fields = [template(language, "terms", f"{row_key}.{field}") for field in ("term", "area", "meaning")]
+        senses.append(Sense(*fields))
+    return tuple(senses)
 
 
 def meanings(word: str) -> tuple[Sense, ...]:
-    """The rows of an English word. Ignores case, hyphens and a plural s."""
-    wanted = _plain(word)
-    exact = tuple(row for row in glossary() if _plain(row.term) == wanted)
-    if exact or not wanted.endswith("s"):
-        return exact
-    return tuple(row for row in glossary() if _plain(row.term) == wanted[:-1])
+    """Find the meanings of an English word, ignoring case, hyphens and a plural s."""
+    term = _normalise(word)
+    exact_matches = tuple(sense for sense in glossary() if _normalise(sense.term) == term)
+    if exact_matches or not term.endswith("s"):
+        return exact_matches
+    return tuple(sense for sense in glossary() if _normalise(sense.term) == term[:-1])
 
 
-def _plain(word: str) -> str:
+def _normalise(word: str) -> str:
     return " ".join(word.casefold().replace("-", " ").replace("_", " ").split())

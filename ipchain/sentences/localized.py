@@ -24,20 +24,22 @@ class LocalizedText(_ByLanguage, frozen=True, kw_only=True):
     own: bool = False
 
     def in_language(self, language: Language) -> str:
-        """The text in this language, else in English."""
-        return translated(self.en, language) if self.own else getattr(self, language, "") or self.en
+        """Return the text in this language, else in English."""
+        if self.own:
+            return translated(self.en, language)
+        return getattr(self, language, "") or self.en
 
     def is_in(self, language: Language) -> bool:
-        """False if English replaces a missing translation."""
+        """Return whether the text exists in this language. It does not if English replaces a missing translation."""
         return language == ENGLISH or self.own or self.in_language(language) != self.en or not self.en
 
 
 def in_every_language(write: Callable[[Language], str], *, own: bool = False) -> LocalizedText:
-    """Call `write` once per language."""
+    """Build a localized text by calling `write` once per language."""
     texts: dict[str, Any] = {language: write(language) for language in LANGUAGES}
     return LocalizedText(**texts, own=own)
 
 
 def with_translations(text: str) -> LocalizedText:
-    """The text, and those translations of it that exist. The other languages are empty."""
+    """Build a localized text from English and its known translations. The other languages stay empty."""
     return in_every_language(lambda language: text if language == ENGLISH else translations(language).get(text, ""))

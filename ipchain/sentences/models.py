@@ -1,4 +1,4 @@
-"""What a reader is told about a consensus model: the faults it tolerates, and when its verdict cannot be relied on."""
+"""Describe a consensus model to the reader: the faults it tolerates, and when its verdict cannot be relied on."""
 
 from typing import Final
 
@@ -13,7 +13,7 @@ NOBODY_LIED: Final = _say("caution-nobody-lied")
 
 
 def model_promise(name: str, members: int, others: int = 0) -> Sentence:
-    """The faults that a model tolerates with this many members that order, and so many `others` that do not."""
+    """Describe the faults that a model tolerates among `members` validators, beside `others` that do not validate."""
     model = MODELS[name]
     tolerated = model.tolerated(members)
     if model.trust == "may lie":
@@ -27,13 +27,13 @@ def model_promise(name: str, members: int, others: int = 0) -> Sentence:
 
 
 def who_orders(validators: tuple[str, ...], others: int) -> Sentence:
-    """That what a model tolerates is counted among these offices only."""
+    """Caution the reader that the tolerated faults are counted among the validators only."""
     return _say("caution-validators", offices=validators, count=len(validators), others=others)
 
 
 def model_caution(name: str) -> Sentence:
-    """What a reader must know of a model, which may be a plugin."""
+    """Describe what a reader must know of a model, which may be a plugin or a plugin's variant of a built-in one."""
     if name in MODELS:
         return _say(f"caution-{name}")
-    base = next((one.name for one in MODELS.values() if one.settings is MODELS[name].settings), "")
+    base = next((model.name for model in MODELS.values() if model.settings is MODELS[name].settings), "")
     return _say("caution-variant" if base else "caution-plugin", model=name, base=base)

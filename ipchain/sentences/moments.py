@@ -1,27 +1,27 @@
-"""Formats times and figures for terminals and Markdown: `2:31`, `3 min 5 s`, `0.412 s`, `99.5 %`."""
+"""Format times and metrics for terminals and Markdown: `2:31`, `3 min 5 s`, `0.412 s`, `99.5 %`."""
 
 from ipchain.names import MINUTE, SECOND, Micros
 
 
-def format_run_time(moment: Micros) -> str:
-    """A moment of a run as minutes and seconds, or hours, minutes and seconds: `8:12`, `1:00:05`."""
-    seconds = moment // SECOND
+def format_run_time(time_us: Micros) -> str:
+    """Format a time in a run as minutes and seconds, or hours, minutes and seconds: `8:12`, `1:00:05`."""
+    seconds = time_us // SECOND
     minutes, seconds = divmod(seconds, 60)
     hours, minutes = divmod(minutes, 60)
     return f"{hours}:{minutes:02}:{seconds:02}" if hours else f"{minutes}:{seconds:02}"
 
 
-def wall(length: Micros) -> str:
-    """A length of real time, as exact as it is useful: `0.9 s`, `42 s`, `3 min 5 s`."""
-    if length < 10 * SECOND:
-        return f"{length / SECOND:.1f} s"
-    if length < MINUTE:
-        return f"{length // SECOND} s"
-    return f"{length // MINUTE} min {length % MINUTE // SECOND} s"
+def wall(duration_us: Micros) -> str:
+    """Format a wall-clock duration, as exactly as is useful: `0.9 s`, `42 s`, `3 min 5 s`."""
+    if duration_us < 10 * SECOND:
+        return f"{duration_us / SECOND:.1f} s"
+    if duration_us < MINUTE:
+        return f"{duration_us // SECOND} s"
+    return f"{duration_us // MINUTE} min {duration_us % MINUTE // SECOND} s"
 
 
 def figure(value: float, unit: str) -> str:
-    """A figure with its unit: times in seconds, shares in per cent, everything else as it is counted."""
+    """Format a metric with its unit: times in seconds, shares in per cent, and anything else in its own unit."""
     if unit == "us":
         return f"{value / SECOND:.3f} s"
     if unit == "share":

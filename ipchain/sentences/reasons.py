@@ -1,4 +1,7 @@
-"""The sentence of each reason code. A code such as `too-late` has one meaning for a register and another for a vote."""
+"""Look up the sentence for a reason code of a refusal.
+
+There are several tables, because a code such as `too-late` has one meaning for a register and another for a vote.
+"""
 
 from typing import Final
 
@@ -11,6 +14,10 @@ OF_REQUESTS: Final = Section("request-reasons")
 
 
 def of_step(code: str, verb: str) -> Sentence | None:
-    """The sentence for a step with this verb: `unreadable` speaks of a text only where one is shown."""
-    first, second = (UNREAD, OF_REGISTERS) if verb in {"disclose", "prove"} else (OF_REGISTERS, UNREAD)
-    return first.get(code) or second.get(code)
+    """Find the sentence for the refusal of a step with this verb, or None if the code has none.
+
+    `unreadable` refers to a confidential text only in a step that discloses or proves one.
+    """
+    if verb in {"disclose", "prove"}:
+        return UNREAD.get(code) or OF_REGISTERS.get(code)
+    return OF_REGISTERS.get(code) or UNREAD.get(code)

@@ -1,4 +1,6 @@
-"""The one way to say a sentence: code builds it from a key and facts, and it is translated when it is written out.
+"""Build translatable sentences from a key and facts, which are the values of a template's placeholders.
+
+A sentence is translated only when it is written out:
 
     say = Section("answer")
     clause = say("law-has", offices=offices)    # a str: the English
@@ -34,9 +36,9 @@ _Escape = Callable[[object], str]
 
 
 class Sentence(str):
-    """English text that keeps its section, key and facts. `Section` makes it.
+    """English text that keeps its section, key and facts, so that it can be translated. Calling a `Section` makes one.
 
-    Facts are integers, words, amounts, stored texts, other sentences, and tuples of these.
+    Facts are integers, words, amounts, localized texts, other sentences, and tuples of these.
     """
 
     __slots__ = ("facts", "key", "section")
@@ -45,26 +47,28 @@ class Sentence(str):
     facts: Mapping[str, object]
 
     def __new__(cls, english: str, section: str, key: str, facts: Mapping[str, object] | None = None) -> Self:
-        """Keep the key and facts beside their English."""
-        made = super().__new__(cls, english)
-        made.section, made.key, made.facts = section, key, facts or {}
-        return made
+        """Create the English string, and attach the section, key and facts."""
+        sentence = super().__new__(cls, english)
+        sentence.section = section
+        sentence.key = key
+        sentence.facts = facts or {}
+        return sentence
 
     def __reduce__(self) -> tuple[type["Sentence"], tuple[object, ...]]:
         return Sentence, (str(self), self.section, self.key, self.facts)
 
     def text(self, language: Language = ENGLISH) -> str:
-        """As plain text."""
+        """Render the sentence as plain text."""
         return translate(self, language)
 
     def html(self, language: Language) -> "Markup":
-        """As HTML. Everything is escaped, except facts that are `Markup`, at any depth."""
+        """Render the sentence as HTML. Everything is escaped, except facts that are `Markup`, at any depth."""
         from markupsafe import Markup, escape  # noqa: PLC0415 - only pages need it
 
-        return Markup(_write(self, language, lambda piece: str(escape(piece))))  # noqa: S704 - escaped piece by piece
+        return Markup(_render(self, language, lambda piece: str(escape(piece))))  # noqa: S704 - escaped piece by piece
 
     def stored(self) -> LocalizedText:
-        """In every language, for a run's folder."""
+        """Render the sentence in every language, to be stored in a run's folder."""
         return in_every_language(self.text)
 
 
@@ -79,7 +83,7 @@ class Section(Mapping[str, Sentence]):
 
     def __call__(self, key: str, /, **facts: object) -> Sentence:
         """Build a sentence. A missing key or fact is a bug in ipchain."""
-        return Sentence(_fill(template(ENGLISH, self.name, key), facts, ENGLISH, str), self.name, key, facts)
+        return Sentence(_fill_template(template(ENGLISH, self.name, key), facts, ENGLISH, str), self.name, key, facts)
 
     def __getitem__(self, key: str) -> Sentence:
         if key not in self:
@@ -104,32 +108,33 @@ class Count(int):
 
 
 def translate(fact: object, language: Language) -> str:
-    """Any fact as plain text in this language. What is no sentence, amount or stored text is printed unchanged."""
-    return str(fact) if language == ENGLISH and isinstance(fact, Sentence) else _write(fact, language, str)
+    """Render any fact as plain text in this language. Only sentences, amounts and localized texts are translated."""
+    return str(fact) if language == ENGLISH and isinstance(fact, Sentence) else _render(fact, language, str)
 
 
 def format_fact(fact: object, spec: str, language: Language, escape: _Escape = str) -> str:
-    """Write one fact in the format that its placeholder asks for."""
+    """Render one fact in the format that its placeholder asks for."""
     if isinstance(fact, LocalizedText):
         fact = fact.in_language(language)
     match spec:
         case "":
-            return _write(fact, language, escape)
+            return _render(fact, language, escape)
         case "capital":
-            text = _write(fact, language, escape)
+            text = _render(fact, language, escape)
             return text[:1].upper() + text[1:]
-        case "t" if isinstance(fact, int):
+        case "t" if isinstance(fact, int):  # a time in microseconds
             return escape(translate_units(readable(fact), language))
-        case "u" if isinstance(fact, str):
+        case "u" if isinstance(fact, str):  # a quantity with English units
             return escape(translate_units(fact, language))
-        case "c" if isinstance(fact, int):
-            return _fill(template(language, "language", "checks"), {"count": fact}, language, escape)
-        case "l" if isinstance(fact, tuple):
-            return _list(fact, "comma", language, escape) or escape(template(language, "language", "empty-list"))
-        case "o" if isinstance(fact, tuple):
-            return format_fact(tuple(f"{party} {part}/{whole}" for party, part, whole in fact), "l", language, escape)
+        case "c" if isinstance(fact, int):  # a number of checks
+            return _fill_template(template(language, "language", "checks"), {"count": fact}, language, escape)
+        case "l" if isinstance(fact, tuple):  # a list that may be empty
+            return _render_list(fact, "comma", language, escape) or escape(template(language, "language", "empty-list"))
+        case "o" if isinstance(fact, tuple):  # owners with their shares
+            shares = tuple(f"{party} {numerator}/{denominator}" for party, numerator, denominator in fact)
+            return format_fact(shares, "l", language, escape)
         case _ if spec in _LIST_FORMATS and isinstance(fact, tuple):
-            return _list(fact, spec, language, escape)
+            return _render_list(fact, spec, language, escape)
         case _ if "|" in spec and isinstance(fact, int):
             singular, plural = spec.split("|")
             return escape(singular if fact == 1 else plural)
@@ -138,71 +143,73 @@ def format_fact(fact: object, spec: str, language: Language, escape: _Escape = s
     raise InvariantViolation("sentences.format-fits", format=spec, fact=fact)
 
 
-def _write(fact: object, language: Language, escape: _Escape) -> str:
+def _render(fact: object, language: Language, escape: _Escape) -> str:
     if isinstance(fact, Amount | LocalizedText):
         return escape(fact.in_language(language))
-    if isinstance(fact, Sentence) and (found := find(language, fact.section, fact.key)) is not None:
-        return _fill(found, fact.facts, language, escape)
+    if isinstance(fact, Sentence):
+        template_text = find(language, fact.section, fact.key)
+        if template_text is not None:
+            return _fill_template(template_text, fact.facts, language, escape)
     return escape(fact)
 
 
-def _fill(text: str, facts: Mapping[str, object], language: Language, escape: _Escape) -> str:
-    start, places = _split(text)
+def _fill_template(template_text: str, facts: Mapping[str, object], language: Language, escape: _Escape) -> str:
+    start, placeholders = _split_template(template_text)
     filled = escape(start)
-    for name, spec, after in places:
+    for name, spec, following_text in placeholders:
         if name not in facts:
-            raise InvariantViolation("sentences.fact-given", template=text, fact=name)
-        filled += format_fact(facts[name], spec or "", language, escape) + escape(after)
+            raise InvariantViolation("sentences.fact-given", template=template_text, fact=name)
+        filled += format_fact(facts[name], spec or "", language, escape) + escape(following_text)
     return filled
 
 
 @lru_cache(maxsize=4096)
-def _split(text: str) -> tuple[str, tuple[tuple[str, str | None, str], ...]]:
-    """The start of a template, then each placeholder's fact and format with the text after it."""
-    start, *rest = PLACEHOLDER.split(text)
-    return start, tuple(zip(rest[::3], rest[1::3], rest[2::3], strict=True))
+def _split_template(template_text: str) -> tuple[str, tuple[tuple[str, str | None, str], ...]]:
+    """Split a template into its leading text, and each placeholder's fact and format with the text after it."""
+    start, *pieces = PLACEHOLDER.split(template_text)
+    return start, tuple(zip(pieces[::3], pieces[1::3], pieces[2::3], strict=True))
 
 
-def _list(facts: tuple[object, ...], spec: str, language: Language, escape: _Escape) -> str:
-    items = [_write(fact, language, escape) for fact in facts]
-    if spec in {"and", "also"}:
+def _render_list(facts: tuple[object, ...], spec: str, language: Language, escape: _Escape) -> str:
+    items = [_render(fact, language, escape) for fact in facts]
+    if spec in {"and", "also"}:  # a conjunction joins the last two items
         items[-2:] = [escape(template(language, "language", spec)).join(items[-2:])]
     return escape(template(language, "language", _LIST_FORMATS[spec])).join(items)
 
 
 def packed(finding: str) -> dict[str, Any] | None:
-    """A check's finding as JSON values, for storage. None for text without a key."""
+    """Convert a check's finding to JSON values, for storage. Return None for a plain string, which has no key."""
     if not isinstance(finding, Sentence):
         return None
-    return {"say": finding.key, "facts": {name: _packed(value) for name, value in finding.facts.items()}}
+    return {"say": finding.key, "facts": {name: _pack_fact(value) for name, value in finding.facts.items()}}
 
 
 def unpacked(stored: dict[str, Any]) -> Sentence:
-    """The inverse of `packed`."""
-    return Section(OBSERVED)(stored["say"], **{name: _unpacked(value) for name, value in stored["facts"].items()})
+    """Restore a finding from the JSON values of `packed`."""
+    return Section(OBSERVED)(stored["say"], **{name: _unpack_fact(value) for name, value in stored["facts"].items()})
 
 
-def _packed(value: object) -> Any:
+def _pack_fact(value: object) -> Any:
     match value:
         case Sentence():
             return packed(value)
         case Amount():
             return {"amount": str(value.value), "unit": value.unit}
         case tuple():
-            return [_packed(one) for one in value]
+            return [_pack_fact(element) for element in value]
         case None | bool() | int() | str():
             return value
         case _:
             raise InvariantViolation("sentences.fact-is-plain", fact=value)
 
 
-def _unpacked(value: Any) -> object:
+def _unpack_fact(value: Any) -> object:
     match value:
         case {"say": _, "facts": _}:
             return unpacked(value)
         case {"amount": text, "unit": unit}:
             return Amount(Fraction(text), unit)
         case list():
-            return tuple(_unpacked(one) for one in value)
+            return tuple(_unpack_fact(element) for element in value)
         case _:
             return value

@@ -1,11 +1,11 @@
-"""What a user wrote, made visible: control characters and direction marks are shown, never obeyed.
+"""Escape control characters and direction marks in a user's text, so that they are displayed and have no effect.
 
 A title in a scenario file may carry terminal escapes, line breaks or marks that turn the reading direction;
 printed as they are, they could forge a verdict line or a log entry. Every text of a user passes here before
 it reaches a terminal, a Markdown file or an XML file.
 Source: Unicode Technical Report 36, section 3; CVE-2021-42574 ("Trojan Source") for the direction marks.
 
-Not here: escaping for HTML pages.
+Escaping for HTML pages is done elsewhere.
 """
 
 import re
@@ -22,8 +22,10 @@ _INVISIBLE: Final = (
     *range(0x1BCA0, 0x1BCA4),
     *range(0x1D173, 0x1D17B),
 )
-"""What Unicode lets a program ignore, but for joiners and variants, which scripts need. A soft hyphen is one: two names
-that differ by it look alike."""
+"""Characters that Unicode lets a program ignore, except the joiners and variation selectors that scripts need.
+
+The soft hyphen is one: two names that differ by it look alike.
+"""
 _FILLERS: Final = (0x115F, 0x1160, 0x180E, 0x3164, 0xFFA0)
 """Blank letters: a name made of them looks empty, or like another name."""
 _TAGS: Final = range(0xE0000, 0xE0080)
@@ -33,18 +35,20 @@ _SURROGATES: Final = range(0xD800, 0xE000)
 
 
 def _escape(code: int) -> str:
-    known = {0x09: r"\t", 0x0A: r"\n", 0x0D: r"\r"}
     if code >= 0x10000:
         return f"\\U{code:08x}"
-    return known.get(code) or (f"\\x{code:02x}" if code < 0x100 else f"\\u{code:04x}")
+    if code >= 0x100:
+        return f"\\u{code:04x}"
+    short_escapes = {0x09: r"\t", 0x0A: r"\n", 0x0D: r"\r"}
+    return short_escapes.get(code) or f"\\x{code:02x}"
 
 
 _HIDDEN: Final = (*_CONTROLS, *_DIRECTION_MARKS, *_INVISIBLE, *_FILLERS, *_TAGS, *_SURROGATES)
-_SHOWN: Final = {code: _escape(code) for code in _HIDDEN}
+_ESCAPES: Final = {code: _escape(code) for code in _HIDDEN}
 
 
-def _json_escape(code: int) -> str:
-    """As JSON writes it: beyond the first plane as two surrogates (RFC 8259, section 7)."""
+def _escape_for_json(code: int) -> str:
+    """Escape a code point as JSON does: beyond the first plane as two surrogates (RFC 8259, section 7)."""
     if code < 0x10000:
         return f"\\u{code:04x}"
     high, low = divmod(code - 0x10000, 0x400)
@@ -52,30 +56,30 @@ def _json_escape(code: int) -> str:
 
 
 # A line feed stays: between the values of a document it is layout, and inside a string JSON has escaped it already.
-_IN_JSON: Final = {code: _json_escape(code) for code in _SHOWN if code >= 0x7F and code not in _SURROGATES}
+_JSON_ESCAPES: Final = {code: _escape_for_json(code) for code in _ESCAPES if code >= 0x7F and code not in _SURROGATES}
 
 _HIGH_BYTES: Final = re.compile(rb"[\x7f-\xff][\x7f-\xff]*")
 """Not written with `+`, which `re` searches for more slowly."""
 
-_MARKDOWN: Final = {code: f"\\{chr(code)}" for code in b"\\`*_{}[]<>#|~!&"}
+_MARKDOWN_ESCAPES: Final = {code: f"\\{chr(code)}" for code in b"\\`*_{}[]<>#|~!&"}
 
 
 def escape_controls(text: str) -> str:
-    """The text on one line, with every control character and direction mark written as an escape."""
-    return text.translate(_SHOWN)
+    """Escape every control character and direction mark, which also puts the text on one line."""
+    return text.translate(_ESCAPES)
 
 
 def markdown(text: str) -> str:
-    """The text on one line, so that Markdown shows it as it is: no link, no table cell, no tag."""
-    return escape_controls(text).translate(_MARKDOWN)
+    """Escape the text so that Markdown shows it literally and on one line, with no link, table cell or tag."""
+    return escape_controls(text).translate(_MARKDOWN_ESCAPES)
 
 
 def json_visible(document: bytes) -> bytes:
-    r"""A JSON document with the same meaning, whose controls and direction marks are `\u` escapes."""
-    return _HIGH_BYTES.sub(lambda found: found[0].decode().translate(_IN_JSON).encode(), document)
+    r"""Replace the control characters and direction marks of a JSON document by `\u` escapes of the same meaning."""
+    return _HIGH_BYTES.sub(lambda match: match[0].decode().translate(_JSON_ESCAPES).encode(), document)
 
 
 def as_json(value: object, *, indented: bool = True) -> bytes:
-    """The bytes of a JSON file: UTF-8, controls and direction marks as escapes, and a final line feed."""
+    """Encode a value as a JSON file: UTF-8, with controls and direction marks escaped, and a final line feed."""
     document = msgspec.json.encode(value)
     return json_visible(msgspec.json.format(document, indent=2) if indented else document) + b"\n"

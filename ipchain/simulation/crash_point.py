@@ -1,11 +1,10 @@
-"""Crash points: crash an office between two of its effects.
+"""Crash an office between two of its effects, such as a write to disk and the message that depends on it.
 
 The order of effects is the safety contract (`consensus.core`), and a real crash can fall between any two. An ordinary
 simulated crash falls between two events; a crash point puts it at a critical place inside one.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from itertools import islice
 from typing import Final
 
 from msgspec import Struct
@@ -29,53 +28,64 @@ class Work(Struct, frozen=True):
 Effects = Sequence[Effect | CrashNow | Work]
 
 
-def cut_at(at: Boundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
-    """The effects up to the crash point, then `CrashNow`; None if the list does not reach that point."""
-    return _CUTS[at](effects, peers)
+def cut_at(crash_point: Boundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
+    """Return the effects up to the crash point, followed by `CrashNow`, or None if they do not reach that point."""
+    return _CUTS[crash_point](effects, peers)
 
 
-def _before_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
-    return _before(effects, next((at for at, one in enumerate(effects) if type(one) is Persist), None))
+def _cut_before_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
+    write_index = next((index for index, effect in enumerate(effects) if type(effect) is Persist), None)
+    return _crash_before(effects, write_index)
 
 
-def _after_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
-    """Between a record and the first message that may depend on it."""
-    written = next((at for at, one in enumerate(effects) if type(one) is Persist), len(effects))
-    sends = (at for at, one in enumerate(effects) if at > written and isinstance(one, Send | Broadcast))
-    return _before(effects, next(sends, None))
+def _cut_after_persist(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
+    """Crash between a record and the first message that may depend on it."""
+    write_index = next((index for index, effect in enumerate(effects) if type(effect) is Persist), len(effects))
+    send_indices = (
+        index for index, effect in enumerate(effects) if index > write_index and isinstance(effect, Send | Broadcast)
+    )
+    return _crash_before(effects, next(send_indices, None))
 
 
-def _half_sent(effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
-    """A broadcast reaches half of the others; of single messages, half have left."""
-    for at, one in enumerate(effects):
-        if type(one) is Broadcast and len(peers) > 1:
-            return [*effects[:at], *(Send(peer, one.message) for peer in peers[: len(peers) // 2]), CrashNow()]
-    sends = [at for at, one in enumerate(effects) if type(one) is Send]
-    return _before(effects, next(islice(sends, len(sends) // 2, None), None)) if len(sends) > 1 else None
+def _cut_half_sent(effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:
+    """Crash when a broadcast has reached half of the peers or, without one, when half of the messages are sent."""
+    for index, effect in enumerate(effects):
+        if type(effect) is Broadcast and len(peers) > 1:
+            sends = (Send(peer, effect.message) for peer in peers[: len(peers) // 2])
+            return [*effects[:index], *sends, CrashNow()]
+
+    send_indices = [index for index, effect in enumerate(effects) if type(effect) is Send]
+    if len(send_indices) < 2:
+        return None
+    return _crash_before(effects, send_indices[len(send_indices) // 2])
 
 
-def _before_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
-    return _before(effects, _block(effects))
+def _cut_before_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
+    return _crash_before(effects, _find_block_write(effects))
 
 
-def _after_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
-    at = _block(effects)
-    return _before(effects, None if at is None else at + 1)
+def _cut_after_apply(effects: Effects, _peers: Sequence[OfficeId]) -> Effects | None:
+    block_index = _find_block_write(effects)
+    return None if block_index is None else _crash_before(effects, block_index + 1)
 
 
-def _block(effects: Effects) -> int | None:
-    blocks = (at for at, one in enumerate(effects) if type(one) is Persist and type(one.record) is BlockRecord)
-    return next(blocks, None)
+def _find_block_write(effects: Effects) -> int | None:
+    """Return the index of the first effect that stores a block, or None."""
+    for index, effect in enumerate(effects):
+        if type(effect) is Persist and type(effect.record) is BlockRecord:
+            return index
+    return None
 
 
-def _before(effects: Effects, at: int | None) -> Effects | None:
-    return None if at is None else [*effects[:at], CrashNow()]
+def _crash_before(effects: Effects, index: int | None) -> Effects | None:
+    """Replace the effects from this index on by a crash. Return None without an index."""
+    return None if index is None else [*effects[:index], CrashNow()]
 
 
 _CUTS: Final[Mapping[Boundary, Callable[[Effects, Sequence[OfficeId]], Effects | None]]] = {
-    "before-persist": _before_persist,
-    "after-persist": _after_persist,
-    "half-sent": _half_sent,
-    "before-apply": _before_apply,
-    "after-apply": _after_apply,
+    "before-persist": _cut_before_persist,
+    "after-persist": _cut_after_persist,
+    "half-sent": _cut_half_sent,
+    "before-apply": _cut_before_apply,
+    "after-apply": _cut_after_apply,
 }

@@ -8,7 +8,7 @@ from ipchain.names import Micros
 
 
 class Disk:
-    """The records of one office, oldest first. A sync takes `sync_us`; 0: a record is durable at once."""
+    """The records of one office, oldest first. A sync takes `sync_us`; if that is 0, a record is durable at once."""
 
     __slots__ = ("_cache", "durable", "is_full", "sync_us")
 
@@ -30,7 +30,8 @@ class Disk:
 
     def erase(self) -> None:
         """Replace the contents with an empty store."""
-        self.durable, self._cache = [], []
+        self.durable = []
+        self._cache = []
 
     def crash(self) -> int:
         """Discard the cache and return the number of lost records."""
