@@ -22,16 +22,16 @@ _ENCODER = msgspec.msgpack.Encoder(order="deterministic")
 
 
 def encode(value: Any) -> bytes:
-    """The canonical bytes of a struct, or of a tuple of plain values."""
+    """Encode a struct, or a tuple of plain values, as canonical bytes."""
     return _ENCODER.encode(value)
 
 
 def encode_trimmed(value: Any) -> bytes:
-    """Like `encode`, but a struct with `omit_defaults` leaves out its last fields while they have their defaults.
+    """Encode like `encode`, but omit the trailing default-valued fields of a struct that has `omit_defaults`.
 
-    So a struct can gain fields and keep the bytes of its older values. msgspec does not do this for arrays.
+    A struct can thus gain fields while its older values keep their bytes. msgspec does not do this for arrays.
     """
-    tag, defaults = _trimming(type(value))
+    tag, defaults = _get_tag_and_defaults(type(value))
     if not defaults:
         return _ENCODER.encode(value)
     fields = [tag, *msgspec.structs.astuple(value)]
@@ -42,31 +42,36 @@ def encode_trimmed(value: Any) -> bytes:
     return _ENCODER.encode(fields)
 
 
-def without_empty(value: Any, later: Container[str]) -> tuple[Any, ...]:
-    """The tag and the fields of an array-like struct, without the last ones while they are empty and among `later`.
+def without_empty(value: Any, added_fields: Container[str]) -> tuple[Any, ...]:
+    """Return the tag and fields of an array-like struct, without trailing fields that are empty and in `added_fields`.
 
-    So a struct that stands inside another can gain fields too.
+    A struct that is nested in another can thus gain fields too.
     """
-    names, fields = list(value.__struct_fields__), list(msgspec.structs.astuple(value))
-    while names.pop() in later and not fields[-1]:
+    names = list(value.__struct_fields__)
+    fields = list(msgspec.structs.astuple(value))
+    while names.pop() in added_fields and not fields[-1]:
         fields.pop()
     tag = value.__struct_config__.tag
     return tuple(fields) if tag is None else (tag, *fields)
 
 
-def _tag_and_defaults(kind: type[msgspec.Struct]) -> tuple[object, tuple[object, ...]]:
+def _find_tag_and_defaults(kind: type[msgspec.Struct]) -> tuple[object, tuple[object, ...]]:
+    """Find a struct's tag and the defaults that may be omitted, the last field's first."""
     config = kind.__struct_config__
-    return config.tag, kind.__struct_defaults__[::-1] if config.omit_defaults else ()
+    defaults = kind.__struct_defaults__[::-1] if config.omit_defaults else ()
+    return config.tag, defaults
 
 
-_trimming: Callable[[Any], tuple[object, tuple[object, ...]]] = lru_cache(maxsize=256)(_tag_and_defaults)
-_decoder: Callable[[Any], msgspec.msgpack.Decoder[Any]] = lru_cache(maxsize=256)(msgspec.msgpack.Decoder)
+_get_tag_and_defaults: Callable[[Any], tuple[object, tuple[object, ...]]] = lru_cache(maxsize=256)(
+    _find_tag_and_defaults
+)
+_get_decoder: Callable[[Any], msgspec.msgpack.Decoder[Any]] = lru_cache(maxsize=256)(msgspec.msgpack.Decoder)
 
 
 def decode(raw: bytes, kind: type[Value], encoding: Callable[[Any], bytes] = _ENCODER.encode) -> Value:
     """Decode canonical bytes. Raises EncodingError for any other bytes."""
     try:
-        value: Value = _decoder(kind).decode(raw)
+        value: Value = _get_decoder(kind).decode(raw)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
         raise EncodingError(str(error)) from error
     if encoding(value) != raw:
@@ -76,28 +81,28 @@ def decode(raw: bytes, kind: type[Value], encoding: Callable[[Any], bytes] = _EN
 
 def decode_under(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Value:
     """Decode the bytes as the type that belongs to this verb. Raises EncodingError."""
-    wanted = kinds.get(verb)
-    if wanted is None:
+    kind = kinds.get(verb)
+    if kind is None:
         raise EncodingError(f"no such verb: {verb}")
-    return decode(raw, wanted, encode_trimmed)
+    return decode(raw, kind, encode_trimmed)
 
 
 def size_bytes(message: Any) -> int:
-    """How many bytes the message takes on the wire. Hosts call it once per message, not per receiver."""
+    """Return the size of a message on the wire. Hosts call this once per message, not per receiver."""
     return len(_ENCODER.encode(message))
 
 
 def digest(raw: bytes) -> Digest:
-    """SHA-256 of the bytes."""
+    """Compute the SHA-256 digest of the bytes."""
     return Digest(hashlib.sha256(raw).digest())
 
 
 @lru_cache(maxsize=1024)
 def hexadecimal(raw: bytes) -> str:
-    """A digest as events show it. The events of all offices share the text, which saves memory and hashing."""
+    """Format a digest for an event. It is cached so that all offices share one string, saving memory and hashing."""
     return raw.hex()
 
 
 def digest_of(value: Any) -> Digest:
-    """SHA-256 of the canonical bytes of a value."""
+    """Compute the SHA-256 digest of a value's canonical bytes."""
     return Digest(hashlib.sha256(_ENCODER.encode(value)).digest())

@@ -1,8 +1,12 @@
-"""What can go wrong, as types.
+"""The package's base exceptions, and the check of internal invariants.
 
-Three kinds, never mixed: the user's mistakes are explained (`ScenarioError`, `UsageError`), a peer's
-mistakes are data (they become `Rejected` events, see `trace`), our own mistakes crash with both values
-(`InvariantViolation`). A refused transaction is no error either: it is a receipt with a reason code.
+Errors are of three kinds, which are never mixed:
+
+- A user's mistake raises `ScenarioError` or `UsageError`, with an explanation.
+- A peer's invalid message raises nothing: it becomes a `Rejected` event (see `trace`).
+- A bug in ipchain raises `InvariantViolation`, with the conflicting values.
+
+A refused transaction is not an error either: it yields a receipt with a reason code.
 """
 
 import signal
@@ -30,7 +34,7 @@ class EncodingError(IpchainError):
 
 
 class ForkDetected(IpchainError):
-    """Two different blocks at one height: stop and show both."""
+    """Two different blocks exist at one height: the one already stored (`held`), and the new one (`offered`)."""
 
     def __init__(self, height: int, held: str, offered: str) -> None:
         super().__init__(f"two blocks at height {height}: {held} is held, {offered} was offered")
@@ -40,7 +44,10 @@ class ForkDetected(IpchainError):
 
 
 def require_linux(what: str) -> None:
-    """Raise ComputerError on another system: real offices need its locks, sockets and signals."""
+    """Raise ComputerError unless this is Linux, whose locks, sockets and signals real offices need.
+
+    `what` names the feature in the message.
+    """
     if sys.platform != "linux" or not hasattr(signal, "SIGHUP"):
         raise ComputerError(
             f"{what} needs Linux, because it is for real offices; on Windows, use WSL. Simulated runs work here"
@@ -51,8 +58,8 @@ class InvariantViolation(IpchainError):
     """A bug in ipchain: an invariant does not hold. Carries the values that clash."""
 
     def __init__(self, code: str, **facts: object) -> None:
-        told = ", ".join(f"{name}={value!r}" for name, value in facts.items())
-        super().__init__(f"{code}: {told}")
+        details = ", ".join(f"{name}={value!r}" for name, value in facts.items())
+        super().__init__(f"{code}: {details}")
         self.code = code
         self.facts = facts
 

@@ -1,7 +1,7 @@
-"""Puts one office's events of a block in the order of its entries.
+"""Sort the events that one office reports for a block into the order of the block's entries.
 
-An office reports all entries of a block, and then what happened at its border. A checker that follows a title must see
-a packet before the sale that stands behind it in the same block.
+An office first reports all entries of a block, and then its border events: the packets that it exchanged with other
+ledgers. A checker that follows a title must see a packet before a sale that comes later in the same block.
 """
 
 from typing import Final
@@ -9,17 +9,20 @@ from typing import Final
 from ipchain.trace import EntryExecuted, Event, PacketHeld, PacketSent, PacketSettled, PacketTaken, ProofRefused
 
 AT_THE_BORDER: Final = frozenset({"send", "take", "settle", "open", "release"})
-"""These entries have events of their own."""
+"""The verbs of the entries that are followed by a border event of their own."""
 
 
 class BlockOrder:
-    """Replaces each entry at the border by its event. Entries behind it wait until that has come."""
+    """Replaces each cross-ledger entry with its border event, and holds back later entries until that event arrives."""
 
     def __init__(self) -> None:
         self._waiting: list[EntryExecuted] = []
 
     def push(self, event: Event) -> list[Event]:
-        """The events that are in order now. Of entries, push only those about a right."""
+        """Add an event, and return the events that can now be passed on, in order.
+
+        Push an `EntryExecuted` only if it concerns a right.
+        """
         waiting = self._waiting
         if type(event) is EntryExecuted:
             if event.verb not in AT_THE_BORDER and not waiting:
@@ -27,6 +30,7 @@ class BlockOrder:
             if event.verb not in AT_THE_BORDER or event.outcome not in {"refused", "repeated"}:
                 waiting.append(event)
             return []
+
         ready: list[Event] = [event]
         if (
             waiting

@@ -1,10 +1,12 @@
-"""Plays the steps that cross a link: `recognise`, `move`, and `extend` to an office of another ledger.
+"""Run the scenario steps that cross a link: `recognise`, `move`, and `extend` to an office of another ledger.
 
-Such a step is one `send` for each office abroad. Since the edition 2027-01 an extension is an ordinary step of its
-ledger, whose border lists the packets; after a vote for that edition, it is one `extend` for each office.
-A recognition is decided when the office that is shown the licence has
-judged it. An extension is decided when the requesting office has all answers, because only then can it license there.
-A move is decided when its office has the answer, or has taken the title back.
+Such a step submits one `send` for each office abroad, that is, on another ledger. Since the edition 2027-01, an
+extension is an ordinary step of its own ledger, which creates the packets itself. If that edition was adopted by a vote
+during the run, the step submits one `extend` for each office.
+
+- A recognition is decided when the office that receives the licence has ruled on it.
+- An extension is decided when the requesting office has all answers, because only then can it grant licences there.
+- A move is decided when its office has the answer, or has reclaimed the title.
 """
 
 from collections.abc import Callable, Mapping
@@ -36,7 +38,11 @@ from ipchain.trace import (
 
 @dataclass(slots=True)
 class _Crossing:
-    """A step in progress. `answers` has, by office, `accepted` or `refused`; `reason` is that of the first refusal."""
+    """A cross-ledger step in progress.
+
+    `asked` are the offices that must answer. `answers` maps each office that has answered to `accepted` or `refused`.
+    `reason` is the reason for the first refusal.
+    """
 
     step: Step
     asked: frozenset[OfficeId]
@@ -45,9 +51,10 @@ class _Crossing:
 
 
 class CrossingSteps:
-    """All such steps of one run. `reached` tells every ledger that a step has reached a milestone.
+    """Runs all cross-ledger steps of one scenario run.
 
-    `owner_of` gives, for a step, its ledger and a link, who plays the hash lock; None for a link with proofs.
+    `report_milestone` tells every ledger that a step has reached a milestone. `create_lock_owner` takes a step, its
+    ledger and a link, and returns the owner who operates the hash lock, or None for a link that uses proofs.
     """
 
     def __init__(
@@ -55,32 +62,38 @@ class CrossingSteps:
         scenario: Scenario,
         drivers: Mapping[str, ScenarioDriver],
         record: Callable[[Micros, Event], None],
-        reached: Callable[[Micros, str, str], None],
-        owner_of: Callable[[str, str, str], LockOwner | None],
+        report_milestone: Callable[[Micros, str, str], None],
+        create_lock_owner: Callable[[str, str, str], LockOwner | None],
     ) -> None:
-        self._owner_of = owner_of
-        self._owners: dict[str, LockOwner] = {}
+        self._create_lock_owner = create_lock_owner
+        self._lock_owners: dict[str, LockOwner] = {}
         self._scenario = scenario
         self._drivers = drivers
         self._record = record
-        self._reached = reached
-        self._by_id = {step.id: step for step in scenario.steps}
-        crossing = [step for step in scenario.steps if offices_abroad(step, scenario)]
-        self.steps = tuple(step for step in crossing if local_part(step, scenario) is not step)
-        self._crossings = {step.id: _Crossing(step, _asked(step)) for step in crossing}
-        self._local = {part.id: step.id for step in self.steps if (part := local_part(step, scenario))}
-        self._entries: dict[str, str] = {}
+        self._report_milestone = report_milestone
+        self._steps_by_id = {step.id: step for step in scenario.steps}
+
+        crossing_steps = [step for step in scenario.steps if offices_abroad(step, scenario)]
+        self.steps = tuple(step for step in crossing_steps if local_part(step, scenario) is not step)
+        """The steps that must be started with `run`. Their own ledger runs the others."""
+        self._crossings = {step.id: _Crossing(step, _list_addressed_offices(step)) for step in crossing_steps}
+        self._step_of_local_part: dict[str, str] = {}
+        for step in self.steps:
+            if part := local_part(step, scenario):
+                self._step_of_local_part[part.id] = step.id
+
+        self._licence_entries: dict[str, str] = {}
         """The digest of the entry of each licence step."""
         self._sends = {
             f"{step.id}/to/{office}": (self._crossings[step.id], office)
-            for step in crossing
+            for step in crossing_steps
             for office in offices_abroad(step, scenario)
         }
-        """By reference: the step of a packet, and the office that it goes to."""
-        self._sharing: set[tuple[str, OfficeId]] = set()
-        """The links that have begun to publish, each with an office that knows it."""
+        """The step and the addressed office of each packet, by the reference of its request."""
         self._packets: dict[str, tuple[_Crossing, OfficeId]] = {}
-        """The same by the digest of the packet."""
+        """The same, by the digest of the packet."""
+        self._sharing: set[tuple[str, OfficeId]] = set()
+        """The links that have begun to share records, each paired with every office that has reported it."""
 
     @property
     def listeners(self) -> Listeners:
@@ -93,126 +106,172 @@ class CrossingSteps:
         """Submit the packets of a step that is due."""
         act = step.act
         assert isinstance(act, Extend | Recognise | Move), act
-        source = self._by_id[act.source] if isinstance(act, Recognise) else step
+        source = self._steps_by_id[act.source] if isinstance(act, Recognise) else step
         if isinstance(source.act, Propose):
-            self._show_decision(step, act.at_office, source, now)
+            self._send_decision(step, act.at_office, source, now)
             return
+
         assert isinstance(source.act, Extend | License | Move), source
-        right, driver = source.act.right, self._drivers[source.ledger]
+        right = source.act.right
+        driver = self._drivers[source.ledger]
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
-        self._reached(now, step.id, "submitted")
+        self._report_milestone(now, step.id, "submitted")
+
         for office in offices_abroad(step, self._scenario):
+            reference = f"{step.id}/to/{office}"
             if isinstance(act, Recognise):
-                send = Send(self._link(source.ledger, step.ledger), "licence", right, office, self._entry_of(source))
+                link = self._find_link_between(source.ledger, step.ledger)
+                send = Send(link, "licence", right, office, self._find_licence_entry(source))
             elif isinstance(act, Move):
-                link = self._link_to(step.ledger, office)
-                if owner := self._owner_of(step.id, step.ledger, link):
-                    self._owners[step.id] = owner
+                link = self._find_link_to(step.ledger, office)
+                if owner := self._create_lock_owner(step.id, step.ledger, link):
+                    self._lock_owners[step.id] = owner
                 send = Send(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
-            elif (self._link_to(step.ledger, office), act.at_office) in self._sharing:
-                reference, extend = (
-                    f"{step.id}/to/{office}",
-                    actions.Extend(right, (office,), act.route, act.claims_priority),
-                )
+            elif (self._find_link_to(step.ledger, office), act.at_office) in self._sharing:
+                # The ledger creates the packet itself, and appends the office to the reference once more.
                 self._sends[f"{reference}/to/{office}"] = self._sends[reference]
+                extend = actions.Extend(right, (office,), act.route, act.claims_priority)
                 driver.submit(now, act.at_office, reference, extend, "extend", right)
                 continue
             else:
-                send = Send(self._link_to(step.ledger, office), "extension", right, office)
-            driver.submit(now, source.act.at_office, f"{step.id}/to/{office}", send, "send", right)
+                send = Send(self._find_link_to(step.ledger, office), "extension", right, office)
+            driver.submit(now, source.act.at_office, reference, send, "send", right)
 
-    def _show_decision(self, step: Step, office: OfficeId, proposal: Step, now: Micros) -> None:
-        """The proposer sends it; or another member, if a motion of the file is against the proposer."""
+    def _send_decision(self, step: Step, office: OfficeId, proposal: Step, now: Micros) -> None:
+        """Send the decision on a proposal to an office of another ledger.
+
+        The proposer sends it. If the scenario has a motion to suspend or expel the proposer, another member does.
+        """
         assert isinstance(proposal.act, Propose), proposal
-        motions = (one.act.content for one in self._scenario.steps if isinstance(one.act, Propose))
-        accused = {one.office for one in motions if isinstance(one, SuspendOffice | ExpelOffice)}
-        members = next(one.consensus.members for one in self._scenario.ledgers if one.name == proposal.ledger)
-        sender = min((proposal.act.at_office, *members), key=accused.__contains__)
+        acts = (scenario_step.act for scenario_step in self._scenario.steps)
+        motions = (act.content for act in acts if isinstance(act, Propose))
+        accused_offices = {motion.office for motion in motions if isinstance(motion, SuspendOffice | ExpelOffice)}
+        members = next(ledger.consensus.members for ledger in self._scenario.ledgers if ledger.name == proposal.ledger)
+        sender = min((proposal.act.at_office, *members), key=lambda member: member in accused_offices)
+
         self._record(now, Requested(step.id, True, office, step.verb, proposal.id, now))
-        self._reached(now, step.id, "submitted")
-        send = Send(self._link(proposal.ledger, step.ledger), "decision", to_office=office, entry=proposal.id)
+        self._report_milestone(now, step.id, "submitted")
+        link = self._find_link_between(proposal.ledger, step.ledger)
+        send = Send(link, "decision", to_office=office, entry=proposal.id)
         self._drivers[proposal.ledger].submit(now, sender, f"{step.id}/to/{office}", send, "send", "")
 
-    def _entry_of(self, step: Step) -> str:
-        """Empty while the step has made no entry, so that the sending ledger refuses."""
-        return self._entries.get(step.id, "")
+    def _find_licence_entry(self, step: Step) -> str:
+        """Find the digest of a licence step's entry. Empty if there is none yet, which the sending ledger refuses."""
+        return self._licence_entries.get(step.id, "")
 
-    def _link(self, here: str, there: str) -> str:
-        link = link_between(self._scenario.links, here, there)
-        assert link is not None, (here, there)
+    def _find_link_between(self, ledger: str, peer: str) -> str:
+        link = link_between(self._scenario.links, ledger, peer)
+        assert link is not None, (ledger, peer)
         return link.id
 
-    def _link_to(self, here: str, office: OfficeId) -> str:
-        link = link_to(self._scenario, here, office)
-        assert link is not None, (here, office)
+    def _find_link_to(self, ledger: str, office: OfficeId) -> str:
+        link = link_to(self._scenario, ledger, office)
+        assert link is not None, (ledger, office)
         return link.id
 
     def _observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
-            if event.verb == "open" and (owner := self._owners.get(event.reference.partition("/")[0])):
+            owner = self._find_lock_owner(event.reference) if event.verb == "open" else None
+            if owner is not None:
                 owner.open_executed(event)
             elif event.office == event.signer and event.outcome != "repeated" and event.reason not in KEY_FAULTS:
-                self._executed(now, event)
+                self._on_own_entry_executed(now, event)
         elif type(event) is SharingBegan:
             self._sharing.add((event.link, event.office))
         elif type(event) is PacketSent:
-            if sent := self._sends.get(event.reference):
-                self._packets[event.packet] = sent
-                self._reached(now, sent[0].step.id, "accepted")
-                self._reached(now, sent[0].step.id, "sent")
-                if owner := self._owners.get(sent[0].step.id):
-                    owner.begin(now, event)
+            self._on_packet_sent(now, event)
         elif isinstance(event, PacketTaken | PacketSettled):
-            if (sent := self._packets.get(event.packet)) is None:
-                return
-            act = sent[0].step.act
-            assert isinstance(act, Extend | Recognise | Move), act
-            is_taken, owner = isinstance(event, PacketTaken), self._owners.get(sent[0].step.id)
-            if is_taken:
-                self._reached(now, sent[0].step.id, "taken")
-            if owner is not None:
-                owner.advance("settled" if not is_taken else "declined" if event.reason else "opened")
-            if event.office == act.at_office and isinstance(act, Recognise) == is_taken:
-                self._answered(now, *sent, (owner and owner.declined) or event.reason)
-        elif type(event) is StepDecided and event.step in self._local:
-            crossing = self._crossings[self._local[event.step]]
-            abroad = offices_abroad(crossing.step, self._scenario)
-            for office in sorted(crossing.asked.difference(abroad)):
-                is_refused = dict(event.by_office).get(office) != "accepted"
-                self._answered(now, crossing, office, event.reason, is_refused=is_refused)
+            self._on_packet_taken_or_settled(now, event)
+        elif type(event) is StepDecided and event.step in self._step_of_local_part:
+            self._on_local_part_decided(now, event)
 
-    def _executed(self, now: Micros, event: EntryExecuted) -> None:
+    def _find_lock_owner(self, reference: str) -> LockOwner | None:
+        step_id = reference.partition("/")[0]
+        return self._lock_owners.get(step_id)
+
+    def _on_own_entry_executed(self, now: Micros, event: EntryExecuted) -> None:
+        """Handle an entry as reported by the office that signed it."""
         if event.verb == "license":
-            self._entries[event.reference] = event.entry
-        elif event.verb == "lock" and (owner := self._owners.get(event.reference.partition("/")[0])):
-            owner.lock_executed(event)
+            self._licence_entries[event.reference] = event.entry
+        elif event.verb == "lock":
+            if owner := self._find_lock_owner(event.reference):
+                owner.lock_executed(event)
         elif event.verb in {"send", "extend"} and event.outcome == "refused" and event.reference in self._sends:
-            self._answered(now, *self._sends[event.reference], event.reason)
+            crossing, office = self._sends[event.reference]
+            self._count_answer(now, crossing, office, event.reason)
 
-    def _answered(
+    def _on_packet_sent(self, now: Micros, event: PacketSent) -> None:
+        if event.reference not in self._sends:
+            return
+        crossing, office = self._sends[event.reference]
+        self._packets[event.packet] = (crossing, office)
+
+        step_id = crossing.step.id
+        self._report_milestone(now, step_id, "accepted")
+        self._report_milestone(now, step_id, "sent")
+        if owner := self._lock_owners.get(step_id):
+            owner.begin(now, event)
+
+    def _on_packet_taken_or_settled(self, now: Micros, event: PacketTaken | PacketSettled) -> None:
+        """Handle a packet that the receiving ledger has taken, or whose outcome the sending ledger has entered."""
+        if event.packet not in self._packets:
+            return
+        crossing, office = self._packets[event.packet]
+        act = crossing.step.act
+        assert isinstance(act, Extend | Recognise | Move), act
+        is_taken = isinstance(event, PacketTaken)
+        owner = self._lock_owners.get(crossing.step.id)
+
+        if is_taken:
+            self._report_milestone(now, crossing.step.id, "taken")
+        if owner is not None:
+            if is_taken:
+                owner.advance("declined" if event.reason else "opened")
+            else:
+                owner.advance("settled")
+
+        # A recognition is decided on the receiving ledger, any other step on the sending ledger.
+        is_deciding_event = is_taken if isinstance(act, Recognise) else not is_taken
+        if event.office == act.at_office and is_deciding_event:
+            lock_refusal = owner.declined if owner else ""
+            self._count_answer(now, crossing, office, lock_refusal or event.reason)
+
+    def _on_local_part_decided(self, now: Micros, event: StepDecided) -> None:
+        """Count the answers of the offices on the step's own ledger."""
+        crossing = self._crossings[self._step_of_local_part[event.step]]
+        local_offices = crossing.asked.difference(offices_abroad(crossing.step, self._scenario))
+        for office in sorted(local_offices):
+            is_refused = dict(event.by_office).get(office) != "accepted"
+            self._count_answer(now, crossing, office, event.reason, is_refused=is_refused)
+
+    def _count_answer(
         self, now: Micros, crossing: _Crossing, office: OfficeId, reason: str, *, is_refused: bool = False
     ) -> None:
+        """Count an office's answer, and decide the step once all have answered. A `reason` means a refusal."""
         if crossing.step not in self.steps:
             self._drivers[crossing.step.ledger].answered_abroad(now, crossing.step.id, office, reason)
             return
         if office in crossing.answers:
             return  # an office that restarts may execute a block again
+
         crossing.answers[office] = "refused" if reason or is_refused else "accepted"
         crossing.reason = crossing.reason or reason
         if len(crossing.answers) < len(crossing.asked):
             return
-        step, words = crossing.step, set(crossing.answers.values())
-        outcome = words.pop() if len(words) == 1 else "partly"
+
+        step = crossing.step
+        distinct_answers = set(crossing.answers.values())
+        outcome = distinct_answers.pop() if len(distinct_answers) == 1 else "partly"
         reason = crossing.reason if outcome == "refused" else ""
         if isinstance(step.act, Recognise | Move):
             self._record(now, StepDecided(step.id, "refused" if reason else "final", reason, ()))
         else:
             self._record(now, StepDecided(step.id, outcome, reason, tuple(sorted(crossing.answers.items()))))
-        self._reached(now, step.id, "accepted")
-        self._reached(now, step.id, "final")
+        self._report_milestone(now, step.id, "accepted")
+        self._report_milestone(now, step.id, "final")
 
 
-def _asked(step: Step) -> frozenset[OfficeId]:
+def _list_addressed_offices(step: Step) -> frozenset[OfficeId]:
     act = step.act
     assert isinstance(act, Extend | Recognise | Move), act
     if isinstance(act, Move):

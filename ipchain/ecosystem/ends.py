@@ -1,4 +1,4 @@
-"""The two ends of each link, as the offices are configured with them and as outsiders reach them."""
+"""The two ends of a link between ledgers: the offices' configuration of it, and a relayer's access to them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ from ipchain.trace.meter import Meter
 
 
 class Offices(Protocol):
-    """The offices of one ledger as a client reaches them: the part of `DriverHost` that a relayer may use."""
+    """A client's access to the offices of one ledger: the part of `DriverHost` that a relayer may use."""
 
     @property
     def scenario(self) -> Scenario:
@@ -31,10 +31,10 @@ class Offices(Protocol):
         """Schedule an action."""
 
     def is_up(self, office: OfficeId) -> bool:
-        """False between a crash and the restart."""
+        """Return whether the office is running. It is not between a crash and the restart."""
 
     def is_free(self, office: OfficeId) -> bool:
-        """True if the office can be asked now."""
+        """Return whether the office can be queried now."""
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer, /) -> None:
         """Send a query to an office that is free."""
@@ -47,52 +47,58 @@ class Offices(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class End:
-    """One ledger at a link: its world, and the link as its offices have it."""
+    """One end of a link: the offices of a ledger (`world`), and their configuration of the link."""
 
     world: Offices
     link: Link
     meter: Meter | None = None
-    """Counts what the offices exchange with relayers; None in a relayer's own process."""
+    """Counts the traffic between the offices and relayers; None in a relayer's own process."""
 
     def count(self, now: Micros, office: OfficeId, message: object) -> None:
-        """Count a message between a relayer and this office, as if it came through the broker."""
+        """Meter a message between a relayer and this office, as if it went through the broker."""
         if self.meter is not None:
             self.meter.add(now, office, size_bytes(message) + PACKET_BYTES + self.world.scenario.more_frame_bytes)
 
     def free_office(self, turn: int) -> OfficeId | None:
-        """The offices that can be asked now take turns."""
+        """Pick an office round-robin by `turn`, skipping those that cannot be queried now. None if none can."""
         offices = self.world.scenario.offices
-        in_turn = (offices[(turn + step) % len(offices)].code for step in range(len(offices)))
-        return next(filter(self.world.is_free, in_turn), None)
+        rotation = (offices[(turn + offset) % len(offices)].code for offset in range(len(offices)))
+        return next(filter(self.world.is_free, rotation), None)
 
 
 def links_of(ledger: str, parts: Mapping[str, Scenario], verifiers: Mapping[str, Verifier]) -> tuple[Link, ...]:
-    """The links of one ledger, each with what it must know of its peer."""
-    neighbours = neighbours_of(parts[ledger])
-    return tuple(
-        Link(
+    """Build the configuration of each link of a ledger, including what it must know about its peer.
+
+    `parts` has the scenario of each ledger, and `verifiers` the verifier of its signatures.
+    """
+    part = parts[ledger]
+    neighbours = neighbours_of(part)
+    links = []
+    for link in part.whole.links:
+        if ledger not in link.between:
+            continue
+        peer = parts[link.peer_of(ledger)]
+        configured_link = Link(
             id=link.id,
             here=ledger,
             peer=peer.ledger,
-            members=_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
+            members=_list_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
             needed=partial(link.needed, peer.consensus.model),
             verifier=verifiers[peer.ledger],
             network=simulated_network(peer),
             expires_us=link.expires_us,
             heard_within_us=link.heard_within_us,
-            notaries=_notaries(link, parts[ledger]),
+            notaries=_list_notaries(link, part),
             hash_lock=link.proof == "hash-lock",
             follows=link.followed_by(ledger),
             registry=peer.registry if peer.registry in link.between else "",
-            registered=tuple(one.code for one in peer.offices if one in parts[ledger].offices),
+            registered=tuple(office.code for office in peer.offices if office in part.offices),
             neighbours=neighbours,
-            reviewers=tuple(one.code for one in parts[ledger].offices if one.review_us),
+            reviewers=tuple(office.code for office in part.offices if office.review_us),
         )
-        for link in parts[ledger].whole.links
-        if ledger in link.between
-        for peer in (parts[link.peer_of(ledger)],)
-    )
+        links.append(configured_link)
+    return tuple(links)
 
 
-def _notaries(link: LedgerLink, sender: Scenario) -> tuple[OfficeId, ...]:
+def _list_notaries(link: LedgerLink, sender: Scenario) -> tuple[OfficeId, ...]:
     return tuple(sorted(office.code for office in sender.offices if office.code in link.notaries))

@@ -1,4 +1,7 @@
-"""What a forging relayer makes of a true proof. It has no member's key, so no ledger should believe any of it."""
+"""The ways in which a forging relayer tampers with a valid proof.
+
+The relayer has no member's key, so every ledger should reject the result.
+"""
 
 from collections.abc import Callable, Mapping
 from typing import Final
@@ -10,8 +13,8 @@ from ipchain.interop.proofs import Proof
 from ipchain.random_streams import RandomStream
 
 
-def _changed_item(proof: Proof, stream: RandomStream) -> Proof:
-    """A packet that lasts longer, the opposite answer, or one member fewer."""
+def _alter_item(proof: Proof, stream: RandomStream) -> Proof:
+    """Extend a packet's expiry, remove a signer from a handover, or invert a reply."""
     item = proof.item
     if isinstance(item, Packet):
         return replace(proof, item=replace(item, expires_at=item.expires_at + 1 + stream.below(1 << 30)))
@@ -20,23 +23,23 @@ def _changed_item(proof: Proof, stream: RandomStream) -> Proof:
     return replace(proof, item=replace(item, reason="" if item.reason else "too-late"))
 
 
-def _changed_signature(proof: Proof, stream: RandomStream) -> Proof:
+def _flip_signature_bit(proof: Proof, stream: RandomStream) -> Proof:
     signatures = list(proof.signatures)
-    place = stream.below(len(signatures))
-    office, signature = signatures[place]
-    changed = bytearray(signature)
-    changed[stream.below(len(changed))] ^= 1 << stream.below(8)
-    signatures[place] = (office, bytes(changed))
+    index = stream.below(len(signatures))
+    office, signature = signatures[index]
+    corrupted = bytearray(signature)
+    corrupted[stream.below(len(corrupted))] ^= 1 << stream.below(8)
+    signatures[index] = (office, bytes(corrupted))
     return replace(proof, signatures=tuple(signatures))
 
 
-def _one_too_few(proof: Proof, _stream: RandomStream) -> Proof:
+def _drop_signature(proof: Proof, _stream: RandomStream) -> Proof:
     return replace(proof, signatures=proof.signatures[1:])
 
 
 FORGERIES: Final[Mapping[str, Callable[[Proof, RandomStream], Proof]]] = {
-    "changed-item": _changed_item,
-    "changed-signature": _changed_signature,
-    "one-too-few": _one_too_few,
+    "changed-item": _alter_item,
+    "changed-signature": _flip_signature_bit,
+    "one-too-few": _drop_signature,
 }
-"""Each takes a proof with exactly as many signatures as are needed."""
+"""The forgeries by name. Each takes a proof that has exactly the required number of signatures."""

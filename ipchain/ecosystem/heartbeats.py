@@ -1,4 +1,7 @@
-"""Keeps a link with `heard_within` awake: one ledger sends an empty packet, and the other's answer comes back."""
+"""Heartbeats for a link that falls asleep without a proof within `heard_within`.
+
+One ledger sends an empty packet and the other replies, so both receive a recent proof.
+"""
 
 from functools import partial
 from typing import Final
@@ -9,16 +12,17 @@ from ipchain.names import Micros
 from ipchain.scenario_driver.host import Calendar
 
 BEATS: Final = 4
-"""So many are sent within `heard_within`."""
+"""The number of heartbeats sent within `heard_within`."""
 
 
-def beat(end: End, legal_date: Calendar, count: int, now: Micros) -> None:
-    """Send the heartbeat number `count` and schedule the next. The offices take turns."""
-    world, link = end.world, end.link
-    world.at(now + link.heard_within_us // BEATS, partial(beat, end, legal_date, count + 1))
-    if office := end.free_office(count):
-        world.submit(now, office, f"{link.id}/heartbeat/{count}", Send(link.id, "heartbeat"), legal_date, _ignore)
+def beat(end: End, legal_date: Calendar, number: int, now: Micros) -> None:
+    """Send the heartbeat with this number, and schedule the next. The offices take turns to send."""
+    world = end.world
+    link = end.link
+    world.at(now + link.heard_within_us // BEATS, partial(beat, end, legal_date, number + 1))
+    if office := end.free_office(number):
+        world.submit(now, office, f"{link.id}/heartbeat/{number}", Send(link.id, "heartbeat"), legal_date, _ignore)
 
 
 def _ignore(*_: object) -> None:
-    """A heartbeat that is lost is not sent again."""
+    """Ignore the response: a lost heartbeat is not sent again."""

@@ -1,6 +1,7 @@
-"""Completes the motions `reopens` and `releases` when they are proposed, and gives a released packet up.
+"""Complete the draft motions `reopens` and `releases` of a scenario at the time when they are proposed.
 
-A link opens again with the signers that the other ledger has at that moment; real offices would learn them by letter.
+`reopens` reopens a link with the signers that the other ledger has at that moment; real offices would learn them by
+letter. `releases` lets a ledger stop waiting for the reply to a packet; once it is enacted, the release is submitted.
 """
 
 from collections.abc import Mapping
@@ -20,50 +21,69 @@ from ipchain.trace import DecisionEnacted, Event, KeyChanged, Listeners, Members
 
 
 class LinkMotions:
-    """All such motions of one run. `ends` is by link and ledger."""
+    """Completes the link motions of one run. The keys of `ends` are pairs of a link and a ledger."""
 
     def __init__(self, ends: Mapping[tuple[str, str], End], drivers: Mapping[str, ScenarioDriver]) -> None:
         self._ends = ends
         self._drivers = drivers
-        self._listed: dict[tuple[str, str], MembersListed] = {}
-        self._keys: dict[tuple[str, OfficeId], KeyChanged] = {}
-        self._titles: dict[str, PacketSent] = {}
+        self._latest_members: dict[tuple[str, str], MembersListed] = {}
+        """The newest signers, by link and ledger."""
+        self._latest_keys: dict[tuple[str, OfficeId], KeyChanged] = {}
+        """The newest event key, by ledger and office."""
+        self._title_packets: dict[str, PacketSent] = {}
         """The packet of each `move`, by step."""
         self._releases: dict[str, tuple[OfficeId, PacketSent]] = {}
-        """By motion: who proposed it, and the packet."""
+        """The proposer and the packet of each `releases` motion, by motion."""
 
     def complete(self, step: Step, act: Propose) -> Propose:
-        """The motion as the ledger needs it. A draft about nothing stays as it is, and changes nothing."""
-        key, name = drafted(act.content)
-        if key == "releases" and (sent := self._titles.get(name)):
-            self._releases[step.id] = (act.at_office, sent)
-            return replace(act, content=Upgrade(releasing(sent.link, sent.number)))
-        if key == "reopens" and (end := self._ends.get((name, step.ledger))):
-            peer = end.link.peer
-            listed = self._listed.get((name, peer))
-            epoch, members = (listed.epoch, listed.members) if listed else (0, end.link.members)
-            keys = [(one, bytes.fromhex(last.new)) for one in members if (last := self._keys.get((peer, one)))]
-            return replace(act, content=Upgrade(naming(name, epoch, members, keys)))
+        """Fill in a draft motion. A draft that names no known move or link stays as it is, and has no effect."""
+        kind, name = drafted(act.content)
+        if kind == "releases" and name in self._title_packets:
+            packet = self._title_packets[name]
+            self._releases[step.id] = (act.at_office, packet)
+            return replace(act, content=Upgrade(releasing(packet.link, packet.number)))
+        if kind == "reopens" and (name, step.ledger) in self._ends:
+            return replace(act, content=Upgrade(self._format_peer_signers(name, step.ledger)))
         return act
 
+    def _format_peer_signers(self, link_id: str, ledger: str) -> str:
+        """Format the version string that names the current signers of the other ledger, with their changed keys."""
+        link = self._ends[link_id, ledger].link
+        listing = self._latest_members.get((link_id, link.peer))
+        epoch = listing.epoch if listing else 0
+        members = listing.members if listing else link.members
+
+        keys = []
+        for office in members:
+            key_change = self._latest_keys.get((link.peer, office))
+            if key_change is not None:
+                keys.append((office, bytes.fromhex(key_change.new)))
+        return naming(link_id, epoch, members, keys)
+
     def listeners(self, ledger: str) -> Listeners:
-        """The events to observe on this ledger."""
+        """Return the listeners for the events of this ledger."""
         kinds = (MembersListed, KeyChanged, PacketSent, DecisionEnacted)
         return dict.fromkeys(kinds, (partial(self._observe, ledger),))
 
-    def _observe(self, ledger: str, now: Micros, seen: Event) -> None:
-        """An office that lags reports old changes late, so the highest block counts."""
-        if type(seen) is MembersListed:
-            known = self._listed.get((seen.link, ledger), seen)
-            self._listed[seen.link, ledger] = max(known, seen, key=lambda one: one.epoch)
-        elif type(seen) is KeyChanged and seen.role == KeyRole.EVENT.value:
-            if seen.height >= self._keys.get((ledger, seen.owner), seen).height:
-                self._keys[ledger, seen.owner] = seen
-        elif type(seen) is PacketSent and seen.kind == "title":
-            self._titles[seen.reference.partition("/")[0]] = seen
-        elif type(seen) is DecisionEnacted and not seen.obstacle and seen.motion in self._releases:
-            office, sent = self._releases.pop(seen.motion)
-            release, reference = Release(sent.link, sent.number), f"{seen.motion}/release"
-            self._ends[sent.link, ledger].world.at(
-                now, lambda then: self._drivers[ledger].submit(then, office, reference, release, "release", sent.right)
-            )
+    def _observe(self, ledger: str, now: Micros, event: Event) -> None:
+        """Track signers, keys and moves. A lagging office reports old changes late, so the newest change wins."""
+        if type(event) is MembersListed:
+            previous = self._latest_members.get((event.link, ledger), event)
+            self._latest_members[event.link, ledger] = max(previous, event, key=lambda listing: listing.epoch)
+        elif type(event) is KeyChanged and event.role == KeyRole.EVENT.value:
+            if event.height >= self._latest_keys.get((ledger, event.owner), event).height:
+                self._latest_keys[ledger, event.owner] = event
+        elif type(event) is PacketSent and event.kind == "title":
+            step_id = event.reference.partition("/")[0]
+            self._title_packets[step_id] = event
+        elif type(event) is DecisionEnacted and not event.obstacle and event.motion in self._releases:
+            self._schedule_release(ledger, now, event.motion)
+
+    def _schedule_release(self, ledger: str, now: Micros, motion: str) -> None:
+        proposer, packet = self._releases.pop(motion)
+        release = Release(packet.link, packet.number)
+
+        def submit(submitted_at: Micros) -> None:
+            self._drivers[ledger].submit(submitted_at, proposer, f"{motion}/release", release, "release", packet.right)
+
+        self._ends[packet.link, ledger].world.at(now, submit)

@@ -1,4 +1,4 @@
-"""What a ledger shows of a shared right at the end of a run, in rows that two ledgers can be compared by."""
+"""Flatten a ledger's record of a shared right into rows of text, so that ledgers can be compared after a run."""
 
 from collections.abc import Iterator
 
@@ -8,19 +8,25 @@ from ipchain.rights.view import RightView
 
 
 def rows_of(view: RightView) -> tuple[tuple[str, str], ...]:
-    """Each row has the word of `shares` that covers it."""
-    return tuple(sorted((str(word), " ".join(map(str, values))) for word, *values in _rows(view)))
+    """List the rows of a record, sorted. Each pairs a category of a link's `shares` setting with one item as text."""
+    rows = ((str(category), " ".join(map(str, values))) for category, *values in _iter_rows(view))
+    return tuple(sorted(rows))
 
 
-def _rows(view: RightView) -> Iterator[tuple[object, ...]]:
+def _iter_rows(view: RightView) -> Iterator[tuple[object, ...]]:
     yield "title", sorted(view.owners), view.nice_classes, view.words
+
     classes = dict(view.classes)
     for office, state in view.statuses:
         yield "parts", office, state, classes.get(office), "frozen" if office in view.frozen_at else "free"
     yield from (("parts", office, "asked") for office in view.awaiting)
-    yield from (("parts", *astuple(one)) for one in (*view.challenges, *view.uses))
-    for one in view.licences:
-        terms = (one.territory, one.exclusive, one.begins, one.until, one.conflicts)
-        yield "licences", one.number, one.office, one.licensor, one.licensee, *terms
-    yield from (("interests", one.office, one.reference, one.sort, one.holder) for one, _ in view.interests)
-    yield from (("deposits", *astuple(one)) for one in view.deposits)
+    for challenge_or_use in (*view.challenges, *view.uses):
+        yield "parts", *astuple(challenge_or_use)
+
+    for licence in view.licences:
+        terms = (licence.territory, licence.exclusive, licence.begins, licence.until, licence.conflicts)
+        yield "licences", licence.number, licence.office, licence.licensor, licence.licensee, *terms
+    for interest, _ in view.interests:
+        yield "interests", interest.office, interest.reference, interest.sort, interest.holder
+    for deposit in view.deposits:
+        yield "deposits", *astuple(deposit)

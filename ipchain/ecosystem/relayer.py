@@ -1,13 +1,13 @@
-"""A relayer: it reads what left one ledger, gathers the members' signatures, and hands the proof in at the other.
+"""The relayer, which reads one ledger's outbox, gathers the members' signatures, and submits the proof to the other.
 
-It is a client of both ledgers and nobody trusts it. Its questions take the time of the network; like any client it
-reaches every office that runs, also one that is cut off from its peers. The relayers of a link take turns, so that
-usually one of them carries an item and the others find it entered.
+A relayer is an untrusted client of both ledgers. Its queries have the network's latency. Like any client, it reaches
+every running office, even one that is partitioned from its peers. The relayers of a link start at staggered times, so
+that usually one of them delivers an item and the others find it already entered.
 
-It reads the list at every office. An item that differs from what the other ledger entered under its number is carried
-too, so that two signed stories come to light.
+It reads the outbox at every office. It also delivers an item that differs from the one that the other ledger entered
+under the same number, which exposes equivocation.
 
-Not here: what a forger or a liar makes of a proof (`forgery`, `second_story`).
+Not here: how a Byzantine relayer falsifies a proof (`forgery`, `second_story`).
 """
 
 from collections.abc import Callable, Mapping
@@ -35,54 +35,60 @@ LOOK_EVERY_US: Final[Micros] = SECOND
 TURN_US: Final[Micros] = 3 * SECOND
 """How long each relayer waits for the one before it."""
 RETRY_AFTER_US: Final[Micros] = 5 * SECOND
-"""A proof that has not arrived by then is handed in at another office. The wait doubles twice."""
+"""A proof that has not been entered by then is submitted to another office. The timeout doubles twice."""
 
 
 @dataclass(slots=True)
-class _Waiting:
-    """An item that the other ledger has not entered yet."""
+class _PendingItem:
+    """An outbox item that the other ledger has not entered yet."""
 
     item: Item
     next_try_at: Micros
     tries: int = 0
     turn: int = 0
+    """The round-robin position of the office that got the last genuine proof; 0 before the first."""
     withheld: Proof | None = None
-    """The true proof that a forger kept back."""
+    """The last genuine proof that a forging relayer withheld."""
 
 
 @dataclass(slots=True)
 class _Side:
-    """What a relayer knows of one ledger. An office may lag, so this only ever moves forward."""
+    """What a relayer knows about one of its two ledgers. An office may lag, so this knowledge only moves forward."""
 
     end: End
     link: Link
-    """Its end of the link, with the number of signatures that it asked for last."""
+    """This ledger's configuration of the link, with the number of signatures that it last required."""
     offices: tuple[OfficeId, ...]
     believed: list[Signers]
-    """Whom this ledger has believed, the newest last."""
+    """The other ledger's signers that this ledger has trusted, the newest last."""
     is_open: bool = True
     sizes: dict[OfficeId, int] = field(default_factory=dict)
-    """How many items of each office's list were read."""
+    """How many outbox items were read at each office."""
     read: set[Item] = field(default_factory=set)
-    waiting: dict[Digest, _Waiting] = field(default_factory=dict)
+    waiting: dict[Digest, _PendingItem] = field(default_factory=dict)
+    """The items of this ledger's outbox that remain to be delivered."""
     latest: dict[int, Digest] = field(default_factory=dict)
-    """The digests of the last items that this ledger entered."""
+    """The digests of the last items that this ledger entered, by number."""
     arrived: list[Proof] = field(default_factory=list)
-    """The last proofs that this relayer handed in here."""
+    """The last genuine proofs that this relayer submitted here."""
     missing: int = 0
+    """The lowest number among the other ledger's items that this ledger has not entered."""
     entered: set[int] = field(default_factory=set)
+    """The higher numbers that it has entered."""
     looks: int = 0
+    """The number of polls so far."""
     read_at: Micros = -1
-    """When it asked the last question about the list that was answered."""
+    """When the relayer sent the latest outbox query that was answered."""
     handed_in: int = 0
+    """The number of proofs submitted here so far."""
 
     def has_entered(self, number: int) -> bool:
-        """True if this ledger is known to have entered the other's item."""
+        """Return whether this ledger is known to have entered the other ledger's item with this number."""
         return number < self.missing or number in self.entered
 
 
 class Relayer:
-    """The relayer `number`, from 1, of one link. `delays_us` is the one-way delay to each office of both ledgers."""
+    """One relayer of a link. `number` counts from 1, and `delays_us` has the one-way latency to each office."""
 
     def __init__(
         self,
@@ -92,187 +98,243 @@ class Relayer:
         stream: RandomStream,
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
-        liars: FalseSigners,
+        false_signers: FalseSigners,
     ) -> None:
         self.faults: Final[dict[str, RelayFault]] = {}
-        """The faults in force, by id."""
+        """The active faults, by id."""
         self._number = number
         self._link = ends[0].link.id
-        self._at = ends[0].world.at
+        self._schedule = ends[0].world.at
         self._sides = tuple(
-            _Side(end, end.link, tuple(one.code for one in end.world.scenario.offices), [Signers(0, end.link.members)])
+            _Side(
+                end,
+                end.link,
+                tuple(office.code for office in end.world.scenario.offices),
+                [Signers(0, end.link.members)],
+            )
             for end in ends
         )
         self._delays_us = delays_us
         self._stream = stream
         self._legal_date = legal_date
         self._record = record
-        self._liars = liars
-        self._repeats_at: Micros = 0
-        self._looks_at: Micros = 0
+        self._false_signers = false_signers
+        self._next_repeat_at: Micros = 0
+        self._next_poll_at: Micros = 0
 
     def begin(self) -> None:
-        """Schedule the first look."""
-        self._looks_at = self._stream.below(LOOK_EVERY_US)
-        self._at(self._looks_at, Routine(self._look))
+        """Schedule the first poll."""
+        self._next_poll_at = self._stream.below(LOOK_EVERY_US)
+        self._schedule(self._next_poll_at, Routine(self._poll))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
-        """Begin the fault with this id, or end it."""
+        """Activate the fault with this id, or end it if `fault` is None."""
         if fault is None:
             del self.faults[name]
         else:
             self.faults[name] = fault
 
     def is_idle(self, since: Micros) -> bool:
-        """True if it will only ask and hear nothing new, while both ledgers stay as they have been since then."""
-        has_carried_all = all(side.read_at >= since and not side.waiting for side in self._sides)
-        return self._is("silent") or (has_carried_all and not self._is("repeating"))
+        """Return whether polling will find nothing to do, provided that neither ledger has changed after `since`."""
+        if self._has_fault("silent"):
+            return True
+        has_delivered_all = all(side.read_at >= since and not side.waiting for side in self._sides)
+        return has_delivered_all and not self._has_fault("repeating")
 
-    def _is(self, how: str) -> bool:
-        return any(fault.how == how for fault in self.faults.values())
+    def _has_fault(self, behaviour: str) -> bool:
+        return any(fault.how == behaviour for fault in self.faults.values())
 
-    def _ask(
-        self, now: Micros, side: _Side, office: OfficeId, question: Question, answered: Callable[[Micros, Answer], None]
+    def _query(
+        self, now: Micros, side: _Side, office: OfficeId, question: Question, callback: Callable[[Micros, Answer], None]
     ) -> None:
-        """A question to an office that has stopped meanwhile is lost."""
-        world, delay_us = side.end.world, self._delays_us[office]
+        """Query an office, with network latency in both directions. The query is lost if the office is unavailable."""
+        world = side.end.world
+        delay_us = self._delays_us[office]
 
-        def on_answer(then: Micros, answer: Answer | None) -> None:
+        def on_answer(answered_at: Micros, answer: Answer | None) -> None:
             if answer is not None:
-                side.end.count(then, office, question)
-                side.end.count(then, office, answer)
-                self._at(then + delay_us, Routine(lambda later: answered(later, answer)))
+                side.end.count(answered_at, office, question)
+                side.end.count(answered_at, office, answer)
+                self._schedule(answered_at + delay_us, Routine(lambda received_at: callback(received_at, answer)))
 
-        def ask(then: Micros) -> None:
+        def ask(arrived_at: Micros) -> None:
             if world.is_free(office):
-                world.ask(then, office, question, on_answer)
+                world.ask(arrived_at, office, question, on_answer)
 
-        self._at(now + delay_us, Routine(ask))
+        self._schedule(now + delay_us, Routine(ask))
 
     # ---- reading ---------------------------------------------------------------------------------
 
-    def _look(self, now: Micros) -> None:
-        # Skipped looks count, so that it goes on at the times and offices of a run that is played in full.
-        looks = 1 + max(0, now - self._looks_at) // LOOK_EVERY_US
-        self._looks_at += looks * LOOK_EVERY_US
-        self._at(self._looks_at, Routine(self._look))
-        if self._is("silent"):
+    def _poll(self, now: Micros) -> None:
+        # Skipped polls count too, so that the times and offices are the same as in a run that skips no idle time.
+        polls = 1 + max(0, now - self._next_poll_at) // LOOK_EVERY_US
+        self._next_poll_at += polls * LOOK_EVERY_US
+        self._schedule(self._next_poll_at, Routine(self._poll))
+        if self._has_fault("silent"):
             return
-        for side, other in (self._sides, self._sides[::-1]):
-            side.looks += looks
+
+        for side, peer in (self._sides, self._sides[::-1]):
+            side.looks += polls
             if office := side.end.free_office(side.looks + self._number):
                 question = LinkQuery(self._link, side.sizes.get(office, 0))
-                self._ask(now, side, office, question, partial(self._read, side, other, office, now))
-        if now >= self._repeats_at and self._is("repeating"):
-            self._repeats_at = now + RETRY_AFTER_US
+                self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))
+
+        if now >= self._next_repeat_at and self._has_fault("repeating"):
+            self._next_repeat_at = now + RETRY_AFTER_US
             for side in self._sides:
                 if side.arrived:
-                    self._hand_in(now, side, self._stream.choose(side.arrived), "repeated")
+                    self._submit_proof(now, side, self._stream.choose(side.arrived), "repeated")
 
-    def _read(self, side: _Side, other: _Side, office: OfficeId, asked_at: Micros, now: Micros, answer: Answer) -> None:
-        side.read_at = max(side.read_at, asked_at)
+    def _on_link_view(
+        self, side: _Side, peer: _Side, office: OfficeId, queried_at: Micros, now: Micros, answer: Answer
+    ) -> None:
+        """Handle an office's response to a poll: queue its new outbox items, and relay those that are due."""
+        side.read_at = max(side.read_at, queried_at)
         view: LinkView | None = answer.link
         if view is None:
             return
-        side.is_open = view.state == "open"
-        if view.believed.epoch > side.believed[-1].epoch:
-            side.believed.append(view.believed)
-        side.link = side.end.link
-        if view.needed != side.link.needed_of(view.believed):
-            side.link = side.link.needing(view.needed)
-        if view.missing >= side.missing and side.entered.issubset((*view.entered, *range(side.missing, view.missing))):
-            side.latest = dict(view.latest)
-        side.missing = max(side.missing, view.missing)
-        side.entered = {number for number in (*side.entered, *view.entered) if number >= side.missing}
+        _update_side(side, view)
+
         for item in view.items:
             side.sizes[office] = item.number + 1
-            if item not in side.read and not (isinstance(item, Packet) and item.hashlock):
+            has_hash_lock = isinstance(item, Packet) and item.hashlock  # `LockOwner` delivers these
+            if item not in side.read and not has_hash_lock:
                 side.read.add(item)
-                side.waiting[digest_of(item)] = _Waiting(item, now + (self._number - 1) * TURN_US)
-        for digest, waiting in tuple(side.waiting.items()):
-            is_entered = other.has_entered(number := waiting.item.number)
-            if is_entered and other.latest.get(number, digest) == digest:
-                del side.waiting[digest]
-            elif not other.has_entered(_after(waiting.item)):
+                side.waiting[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * TURN_US)
+        self._relay_due_items(now, side, peer)
+
+    # ---- relaying --------------------------------------------------------------------------------
+
+    def _relay_due_items(self, now: Micros, sender: _Side, receiver: _Side) -> None:
+        """Forget the items that the receiver has entered, and gather signatures for those that are due."""
+        for digest, pending in tuple(sender.waiting.items()):
+            number = pending.item.number
+            is_entered = receiver.has_entered(number)
+            if is_entered and receiver.latest.get(number, digest) == digest:
+                del sender.waiting[digest]
                 continue
-            elif now >= waiting.next_try_at and other.is_open and not (is_entered and self._is("lying")):
-                self._gather(now, side, other, waiting)
+            if not receiver.has_entered(_find_predecessor(pending.item)):
+                continue
+            if is_entered and self._has_fault("lying"):
+                continue  # the genuine item would expose the false one
+            if now >= pending.next_try_at and receiver.is_open:
+                self._gather_signatures(now, sender, receiver, pending)
 
-    # ---- carrying --------------------------------------------------------------------------------
+    def _gather_signatures(
+        self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, turn: int = 0
+    ) -> None:
+        """Ask every signer that the receiver trusts to sign an item, and submit the proof once enough have signed.
 
-    def _gather(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting, turn: int = 0) -> None:
-        """Ask every believed member to sign. Where too few do, the next look asks again.
-
-        What must follow the item is gathered next, and handed in at the same office, whose `turn` it was.
+        If too few sign, the next poll asks again. `turn` selects the office that gets the proof; 0 means the next one.
         """
-        believed = receiver.believed[-1]
-        collector = Collector(receiver.link, believed)
+        signers = receiver.believed[-1]
+        collector = Collector(receiver.link, signers)
 
-        def signed(then: Micros, answer: Answer) -> None:
-            if then < waiting.next_try_at or answer.proof is None or answer.proof.item != waiting.item:
+        def on_signature(received_at: Micros, answer: Answer) -> None:
+            if received_at < pending.next_try_at or answer.proof is None or answer.proof.item != pending.item:
                 return
-            if (proof := collector.add(answer.proof)) is None:
+            proof = collector.add(answer.proof)
+            if proof is None:
                 return
-            waiting.next_try_at = then + (RETRY_AFTER_US << min(waiting.tries, 2))
-            waiting.tries += 1
-            if lie := self._lie(receiver, proof):
-                waiting.next_try_at = then + RETRY_AFTER_US
-                self._hand_in(then, receiver, *lie)
-            elif self._is("forging") and not isinstance(waiting.item, Handover):
-                waiting.next_try_at = then + RETRY_AFTER_US
-                self._forge(then, sender, receiver, waiting, proof)
+
+            pending.next_try_at = received_at + (RETRY_AFTER_US << min(pending.tries, 2))
+            pending.tries += 1
+            if lie := self._build_false_proof(receiver, proof):
+                false_proof, label = lie
+                pending.next_try_at = received_at + RETRY_AFTER_US
+                self._submit_proof(received_at, receiver, false_proof, label)
+            elif self._has_fault("forging") and not isinstance(pending.item, Handover):
+                pending.next_try_at = received_at + RETRY_AFTER_US
+                self._submit_forgery(received_at, sender, receiver, pending, proof)
             else:
-                receiver.arrived[:] = (*receiver.arrived[-15:], proof)
-                # A retry goes to the next office: by turns alone it could meet an expelled one every time.
-                is_retry = waiting.turn and self._link in receiver.link.neighbours.shares
-                own_turn = waiting.turn + 1 if is_retry else turn
-                self._hand_in(then, receiver, proof, "true", own_turn)
-                waiting.turn = own_turn or receiver.handed_in
-                for following in tuple(sender.waiting.values()):
-                    if _after(following.item) == waiting.item.number:
-                        self._gather(then, sender, receiver, following, waiting.turn)
+                self._submit_genuine(received_at, sender, receiver, pending, proof, turn)
 
-        question = ProofQuery(self._link, waiting.item.number, believed.epoch)
-        for office in believed.offices:
+        question = ProofQuery(self._link, pending.item.number, signers.epoch)
+        for office in signers.offices:
             if office in sender.offices:
-                self._ask(now, sender, office, question, signed)
+                self._query(now, sender, office, question, on_signature)
 
-    def _lie(self, receiver: _Side, proof: Proof) -> tuple[Proof, str] | None:
-        if not self._is("lying"):
+    def _submit_genuine(
+        self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, proof: Proof, turn: int
+    ) -> None:
+        """Submit a genuine proof. Then relay the items that must follow it, to the same office."""
+        receiver.arrived[:] = (*receiver.arrived[-15:], proof)
+
+        # A retry goes to the next office: plain round-robin could pick an expelled office every time.
+        is_retry = pending.turn and self._link in receiver.link.neighbours.shares
+        if is_retry:
+            turn = pending.turn + 1
+        self._submit_proof(now, receiver, proof, "true", turn)
+        pending.turn = turn or receiver.handed_in
+
+        for successor in tuple(sender.waiting.values()):
+            if _find_predecessor(successor.item) == pending.item.number:
+                self._gather_signatures(now, sender, receiver, successor, pending.turn)
+
+    def _build_false_proof(self, receiver: _Side, proof: Proof) -> tuple[Proof, str] | None:
+        """Build a false proof and its label for the trace. None if this relayer does not lie, or cannot."""
+        if not self._has_fault("lying"):
             return None
-        dishonest = {office for fault in self.faults.values() for office in fault.signers}
-        return self._liars.false_proof(proof, receiver.link, receiver.believed, dishonest, self._stream)
+        byzantine_offices = {office for fault in self.faults.values() for office in fault.signers}
+        return self._false_signers.false_proof(proof, receiver.link, receiver.believed, byzantine_offices, self._stream)
 
-    def _forge(self, now: Micros, sender: _Side, receiver: _Side, waiting: _Waiting, proof: Proof) -> None:
-        """A forger carries changes of members truly, so that the proofs it kept back become those of old members."""
-        withheld, waiting.withheld = waiting.withheld, proof
-        if withheld is not None and withheld.head.epoch < proof.head.epoch:
-            self._hand_in(now, receiver, withheld, "old-members")
-        elif (how := self._stream.choose((*FORGERIES, "other-link"))) == "other-link":
-            self._hand_in(now, sender, proof, how)
+    def _submit_forgery(self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, proof: Proof) -> None:
+        """Withhold a genuine proof, and submit a forged, outdated or misdirected one instead.
+
+        A forging relayer delivers handovers unchanged, so that the proofs it withheld become those of former members.
+        """
+        earlier_proof = pending.withheld
+        pending.withheld = proof
+        if earlier_proof is not None and earlier_proof.head.epoch < proof.head.epoch:
+            self._submit_proof(now, receiver, earlier_proof, "old-members")
+            return
+
+        forgery = self._stream.choose((*FORGERIES, "other-link"))
+        if forgery == "other-link":
+            self._submit_proof(now, sender, proof, forgery)
         else:
-            self._hand_in(now, receiver, FORGERIES[how](proof, self._stream), how)
+            self._submit_proof(now, receiver, FORGERIES[forgery](proof, self._stream), forgery)
 
-    def _hand_in(self, now: Micros, side: _Side, proof: Proof, how: str, turn: int = 0) -> None:
+    def _submit_proof(self, now: Micros, side: _Side, proof: Proof, label: str, turn: int = 0) -> None:
+        """Send a proof to an office of this ledger. `label` tells the trace what kind of proof it is."""
         side.handed_in += 1
         office = side.end.free_office((turn or side.handed_in) + self._number)
         if office is None:
             return
-        world, reference = side.end.world, f"{self._link}/relayer-{self._number}/{side.handed_in}"
+        world = side.end.world
+        reference = f"{self._link}/relayer-{self._number}/{side.handed_in}"
 
-        def arrive(then: Micros) -> None:
-            if world.is_up(office) and not self._is("silent"):
-                ledger, number = side.end.link.here, proof.item.number
-                self._record(then, ProofCarried(self._link, self._number, ledger, office, reference, number, how))
-                side.end.count(then, office, proof)
-                world.submit(then, office, reference, request_for(proof), self._legal_date, lambda *_: None)
+        def arrive(arrived_at: Micros) -> None:
+            if not world.is_up(office) or self._has_fault("silent"):
+                return
+            ledger = side.end.link.here
+            event = ProofCarried(self._link, self._number, ledger, office, reference, proof.item.number, label)
+            self._record(arrived_at, event)
+            side.end.count(arrived_at, office, proof)
+            world.submit(arrived_at, office, reference, request_for(proof), self._legal_date, lambda *_: None)
 
-        late_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
-        self._at(now + self._delays_us[office] + late_us, arrive)
+        extra_delay_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
+        self._schedule(now + self._delays_us[office] + extra_delay_us, arrive)
 
 
-def _after(item: Item) -> int:
-    """The number of the item that must be entered before this one; -1 for none."""
+def _update_side(side: _Side, view: LinkView) -> None:
+    """Merge one office's view of the link into what the relayer knows about that office's ledger."""
+    side.is_open = view.state == "open"
+    if view.believed.epoch > side.believed[-1].epoch:
+        side.believed.append(view.believed)
+    side.link = side.end.link
+    if view.needed != side.link.needed_of(view.believed):
+        side.link = side.link.needing(view.needed)
+
+    # Take the digests only from an office that has entered everything known so far.
+    if view.missing >= side.missing and side.entered.issubset((*view.entered, *range(side.missing, view.missing))):
+        side.latest = dict(view.latest)
+    side.missing = max(side.missing, view.missing)
+    side.entered = {number for number in (*side.entered, *view.entered) if number >= side.missing}
+
+
+def _find_predecessor(item: Item) -> int:
+    """Find the number of the item that must be entered before this one; -1 for none."""
     news = news_in(item)
     return -1 if news is None else news.after
 
@@ -283,16 +345,19 @@ def relayer_of(
     ends: tuple[End, End],
     legal_date: Calendar,
     record: Callable[[Micros, Event], None],
-    liars: FalseSigners,
+    false_signers: FalseSigners,
 ) -> Relayer:
-    """A relayer of the scenario. They stand in the cities of the offices, at the two ledgers in turn."""
-    turn, side = divmod(number - 1, 2)
-    own = ends[side].world.scenario.offices
-    home, network = own[turn % len(own)], scenario.network
-    delays_us = {
-        office.code: 0 if office.code == home.code else delays_between((home, office), network)[home.code, office.code]
-        for end in ends
-        for office in end.world.scenario.offices
-    }
+    """Build a relayer of the scenario. Relayers are located in the offices' cities, alternating between the ledgers."""
+    office_index, end_index = divmod(number - 1, 2)
+    home_offices = ends[end_index].world.scenario.offices
+    home = home_offices[office_index % len(home_offices)]
+
+    delays_us: dict[OfficeId, Micros] = {}
+    for end in ends:
+        for office in end.world.scenario.offices:
+            if office.code == home.code:
+                delays_us[office.code] = 0
+            else:
+                delays_us[office.code] = delays_between((home, office), scenario.network)[home.code, office.code]
     stream = RandomStream(scenario.seed, f"relayer:{ends[0].link.id}:{number}")
-    return Relayer(number, ends, delays_us, stream, legal_date, record, liars)
+    return Relayer(number, ends, delays_us, stream, legal_date, record, false_signers)

@@ -1,4 +1,4 @@
-"""What each of several ledgers begins with. Every process of a run derives the same from the scenario."""
+"""The initial configuration of each ledger of a run. Every process derives the same one from the scenario."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -18,33 +18,33 @@ from ipchain.scenario_driver.office_setup import Signatures, office_configs, sig
 
 @dataclass(frozen=True, slots=True)
 class LedgerSetup:
-    """The scenario that one ledger plays, the keys of its offices, and its ends of the links."""
+    """One ledger's part of the scenario, the keys of its offices, and its ends of the links."""
 
     scenario: Scenario
     keys: tuple[Mapping[OfficeId, Signer], Verifier]
     links: tuple[Link, ...]
 
     def link(self, name: str) -> Link:
-        """This ledger's end of a link."""
+        """Find this ledger's end of the link with this id."""
         return next(link for link in self.links if link.id == name)
 
 
 def setups_of(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSetup]:
-    """The setup of every ledger by its name. The one ledger of a scenario without `ledgers` has the empty name."""
+    """Build the setup of every ledger, by name. The only ledger of a scenario without `ledgers` has the empty name."""
     if not scenario.ledgers:
         return {"": LedgerSetup(scenario, signers_and_verifier(scenario, signatures), ())}
+
     parts = {part.ledger: part for part in ledgers_of(scenario)}
     keys = {name: signers_and_verifier(part, signatures) for name, part in parts.items()}
     verifiers = {name: verifier for name, (_, verifier) in keys.items()}
-    return {
-        name: LedgerSetup(
-            # With equal seeds two ledgers would draw equal delays. The budget is that of the whole run.
-            replace(part, seed=RandomStream(scenario.seed, f"ledger:{name}").below(1 << 30), budget=Budget()),
-            keys[name],
-            links_of(name, parts, verifiers),
-        )
-        for name, part in parts.items()
-    }
+
+    setups = {}
+    for name, part in parts.items():
+        # With equal seeds, two ledgers would draw equal delays. The budget applies to the whole run, not to a ledger.
+        seed = RandomStream(scenario.seed, f"ledger:{name}").below(1 << 30)
+        ledger_scenario = replace(part, seed=seed, budget=Budget())
+        setups[name] = LedgerSetup(ledger_scenario, keys[name], links_of(name, parts, verifiers))
+    return setups
 
 
 def build_genesis_state(

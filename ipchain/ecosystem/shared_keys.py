@@ -1,6 +1,7 @@
-"""An office has one event key on all its ledgers: a theft, a loss and a new key at the registry are so everywhere.
+"""Apply the theft, loss or replacement of an event key on the identity registry to the office's other ledgers.
 
-This only moves secrets, as the office's administrator or a thief would. Which key is valid reaches a ledger by packet.
+An office uses the same event key on all its ledgers. This module only moves the secret keys, as the office's
+administrator or a thief would. A ledger learns by packet which key is valid.
 """
 
 from collections.abc import Mapping
@@ -18,20 +19,20 @@ from ipchain.trace import Event, FaultBegan, KeyChanged, Listeners
 
 
 class SharedKeys:
-    """Listens to the trace of the registry."""
+    """Observes the registry's key events, and repeats them on the other ledgers."""
 
     def __init__(
         self, scenario: Scenario, worlds: Mapping[str, DriverHost], drivers: Mapping[str, ScenarioDriver]
     ) -> None:
         self._scenario = scenario
-        self._others = [(world, drivers[name]) for name, world in worlds.items() if name != scenario.registry]
-        self._faults = {
+        self._other_ledgers = [(world, drivers[name]) for name, world in worlds.items() if name != scenario.registry]
+        self._key_faults = {
             fault.id: fault.what
             for fault in scenario.faults
             if isinstance(fault.what, KeyFault) and fault.what.role is KeyRole.EVENT
         }
-        self._newest: dict[OfficeId, bytes] = {}
-        self._handed_over: set[bytes] = set()
+        self._newest_keys: dict[OfficeId, bytes] = {}
+        self._installed_keys: set[bytes] = set()
 
     @property
     def listeners(self) -> Listeners:
@@ -40,24 +41,33 @@ class SharedKeys:
 
     def _observe(self, _now: Micros, event: Event) -> None:
         if type(event) is KeyChanged and event.role == KeyRole.EVENT.value and event.new:
-            self._hand_over(event.owner, bytes.fromhex(event.new))
-        elif type(event) is FaultBegan and (what := self._faults.get(event.fault)):
-            for world, driver in self._seats_of(what.office):
-                if what.event == "stolen":
-                    driver.steal_key(what.office, self._newest.get(what.office))
-                elif what.event == "lost":
-                    world.ring(what.office, KeyRole.EVENT).lose()
+            self._install_key(event.owner, bytes.fromhex(event.new))
+        elif type(event) is FaultBegan and event.fault in self._key_faults:
+            fault = self._key_faults[event.fault]
+            for world, driver in self._list_other_ledgers_of(fault.office):
+                if fault.event == "stolen":
+                    driver.steal_key(fault.office, self._newest_keys.get(fault.office))
+                elif fault.event == "lost":
+                    world.ring(fault.office, KeyRole.EVENT).lose()
 
-    def _hand_over(self, office: OfficeId, key: bytes) -> None:
-        if key in self._handed_over:
+    def _install_key(self, office: OfficeId, key: bytes) -> None:
+        """Put the secret of this public key into the office's key ring on each of its other ledgers."""
+        if key in self._installed_keys:
             return  # every office of the registry reports the change
-        self._handed_over.add(key)
-        self._newest[office] = key
-        number = next(one for one in count(1) if public_half(self._scenario, office, KeyRole.EVENT, one) == key)
-        secret = secret_of(self._scenario, office, KeyRole.EVENT, number).expose()
-        for world, _ in self._seats_of(office):
+        self._installed_keys.add(key)
+        self._newest_keys[office] = key
+
+        key_number = next(
+            number for number in count(1) if public_half(self._scenario, office, KeyRole.EVENT, number) == key
+        )
+        secret = secret_of(self._scenario, office, KeyRole.EVENT, key_number).expose()
+        for world, _ in self._list_other_ledgers_of(office):
             signer = Ed25519Signer(office, simulated_network(world.scenario), secret)
             world.ring(office, KeyRole.EVENT).put(key, signer)
 
-    def _seats_of(self, office: OfficeId) -> list[tuple[DriverHost, ScenarioDriver]]:
-        return [pair for pair in self._others if any(one.code == office for one in pair[0].scenario.offices)]
+    def _list_other_ledgers_of(self, office: OfficeId) -> list[tuple[DriverHost, ScenarioDriver]]:
+        ledgers = []
+        for world, driver in self._other_ledgers:
+            if any(member.code == office for member in world.scenario.offices):
+                ledgers.append((world, driver))
+        return ledgers

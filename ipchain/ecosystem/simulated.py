@@ -1,8 +1,9 @@
-"""Several ledgers in virtual time: one `SimulatedWorld` each, on one scheduler."""
+"""Run several ledgers in virtual time: each has its own `SimulatedWorld`, and all share one scheduler."""
 
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
+from itertools import chain
 
 from ipchain.ecosystem.relayer import Relayer
 from ipchain.ecosystem.setup import LedgerSetup
@@ -21,7 +22,10 @@ from ipchain.simulation.world import Noise, SimulatedWorld, scheduler_for
 
 
 class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
-    """`watchers` gives the listeners of one ledger's trace, and `noise` what garbles its messages."""
+    """A simulated run of several ledgers.
+
+    `watchers` creates the listeners of one ledger's trace, and `noise` creates what corrupts its messages.
+    """
 
     lateness = None
     """Virtual time is never late."""
@@ -39,7 +43,7 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
         self._ended: tuple[Micros, str] | None = None
         texts: IdealTexts = {}
 
-        def world(setup: LedgerSetup) -> SimulatedWorld:
+        def build_world(setup: LedgerSetup) -> SimulatedWorld:
             part = self.parts[setup.scenario.ledger]
             return SimulatedWorld(
                 setup.scenario,
@@ -53,10 +57,10 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
                 texts=texts,
             )
 
-        super().__init__(scenario, signatures, world)
+        super().__init__(scenario, signatures, build_world)
 
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario. A KeyboardInterrupt ends the run early, and the traces say so."""
+        """Run the whole scenario. A KeyboardInterrupt ends the run early, which the traces record."""
         with suppress(KeyboardInterrupt):
             self.at(self.scenario.duration_us, lambda _now: self._stop("completed"))
             if progress is not None or self.scenario.budget.events is not None:
@@ -67,22 +71,24 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
                 self._skip_quiet_time()
             with gc_disabled():
                 self.scheduler.run(OfficeHost.carry_out)
-        now, why = self._ended or (self.scheduler.now, "interrupted")
+
+        now, reason = self._ended or (self.scheduler.now, "interrupted")
         for world in self.worlds.values():
-            world.end((now, why))
-        self._end(now, why)
+            world.end((now, reason))
+        self._end(now, reason)
 
     def _skip_quiet_time(self) -> None:
         ledgers = [world.quiet_ledger() for world in self.worlds.values()]
         for ledger in ledgers:
             ledger.follow_changes(self.trace)
-        relayers = [one for of_link in self._relayers.values() for one in of_link if isinstance(one, Relayer)]
-        QuietSkipper(self.scheduler, ledgers, lambda since: all(one.is_idle(since) for one in relayers))
+        all_relayers = chain.from_iterable(self._relayers.values())
+        relayers = [relayer for relayer in all_relayers if isinstance(relayer, Relayer)]
+        QuietSkipper(self.scheduler, ledgers, lambda since: all(relayer.is_idle(since) for relayer in relayers))
 
     def at(self, moment: Micros, action: Action) -> None:
         """Schedule an action. Actions for the same moment run in the order of scheduling."""
         self.scheduler.at(moment, action)
 
-    def _stop(self, why: str) -> None:
-        self._ended = (self.scheduler.now, why)
+    def _stop(self, reason: str) -> None:
+        self._ended = (self.scheduler.now, reason)
         raise Stop

@@ -1,8 +1,8 @@
-"""Several ledgers, one world each, on one clock and one calendar.
+"""The ecosystem: a run of several linked ledgers, each in its own world, that share one clock and one calendar.
 
-Each ledger keeps its own trace. The ecosystem has one more, for what no single ledger sees: all steps and faults, what
-the relayers hand in, and each ledger's events at its border (`OnLedger`). It ends with the digest of every ledger's
-trace, so its own digest covers the whole run.
+Each ledger keeps its own trace. The ecosystem keeps another, for what no single ledger sees: all steps and faults, the
+proofs that relayers submit, and each ledger's cross-ledger events (`OnLedger`). That trace ends with the digest of
+every ledger's trace, so its own digest covers the whole run.
 
 Not here: how time passes (`simulated`, and `ipchain.live` for real time).
 """
@@ -87,7 +87,7 @@ class Copy(Protocol):
         """The number of its blocks."""
 
     def view(self, right: RightId, on: date, /) -> RightView | None:
-        """What it says of a right."""
+        """Return the state of a right on this date; None if this copy does not have the right."""
 
 
 class LedgerWorld(DriverHost, Protocol):
@@ -95,7 +95,7 @@ class LedgerWorld(DriverHost, Protocol):
 
     @property
     def driver(self) -> ScenarioDriver:
-        """Plays its steps and faults."""
+        """The driver that runs its steps and faults."""
 
     @property
     def trace(self) -> Trace:
@@ -108,17 +108,17 @@ class LedgerWorld(DriverHost, Protocol):
         """Schedule its steps and faults."""
 
     def copies(self) -> Mapping[OfficeId, Copy]:
-        """After the run: the copies of the offices that were up at its end."""
+        """Return the ledger copies of the offices that were up at the end. Call it after the run."""
 
 
 class Carrier(Protocol):
     """A relayer, in this process or in its own."""
 
     def begin(self) -> None:
-        """Start it."""
+        """Start the relayer."""
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
-        """Begin the fault with this id, or end it."""
+        """Activate the fault with this id, or end it if `fault` is None."""
 
 
 World_co = TypeVar("World_co", bound=LedgerWorld, covariant=True)
@@ -127,15 +127,20 @@ World_co = TypeVar("World_co", bound=LedgerWorld, covariant=True)
 class Ecosystem(ABC, Generic[World_co]):
     """One run of a scenario with several ledgers. Call `run` once, then read `trace` and `worlds`."""
 
-    def __init__(self, scenario: Scenario, signatures: Signatures, make: Callable[[LedgerSetup], World_co]) -> None:
+    def __init__(
+        self, scenario: Scenario, signatures: Signatures, build_world: Callable[[LedgerSetup], World_co]
+    ) -> None:
         self.scenario = scenario
         self.trace = Trace()
         self.parts: Final = {part.ledger: part for part in ledgers_of(scenario)}
         self._calendar = RunCalendar(scenario.calendar)
         self._setups = setups_of(scenario, signatures)
-        self.worlds: Final[Mapping[str, World_co]] = {name: make(setup) for name, setup in self._setups.items()}
+        self.worlds: Final[Mapping[str, World_co]] = {name: build_world(setup) for name, setup in self._setups.items()}
+
         drivers = {name: world.driver for name, world in self.worlds.items()}
-        self._crossing = CrossingSteps(scenario, drivers, self.record, self._reached, self._lock_owner)
+        self._crossing_steps = CrossingSteps(
+            scenario, drivers, self.record, self._on_milestone, self._create_lock_owner
+        )
         self._ends = {
             (link.id, name): End(self.worlds[name], self._setups[name].link(link.id), self.worlds[name].trace.relayed)
             for link in scenario.links
@@ -144,8 +149,8 @@ class Ecosystem(ABC, Generic[World_co]):
         self._relay_faults: dict[str, list[dict[str, RelayFault]]] = {
             link.id: [{} for _ in range(link.relayers)] for link in scenario.links
         }
-        """By link and relayer: the faults in force."""
-        self._liars = FalseSigners(scenario, self._ring)
+        """The active faults, by link and relayer."""
+        self._false_signers = FalseSigners(scenario, self._get_key_ring)
         motions = LinkMotions(self._ends, drivers)
         if scenario.registry:
             self.worlds[scenario.registry].listen(SharedKeys(scenario, self.worlds, drivers).listeners)
@@ -153,48 +158,64 @@ class Ecosystem(ABC, Generic[World_co]):
             link.id: tuple(self._relayer(link, number) for number in range(1, link.relayers + 1))
             for link in scenario.links
         }
+
         self._step_ids = {step.id for step in scenario.steps}
         self._rights = {step.act.right for step in scenario.steps if isinstance(step.act, Register)}
-        self._rights.update(right for one in scenario.holdings for right in one.named)
-        self._waiting: dict[tuple[str, str], list[Action]] = {}
-        """What waits here for a milestone of a step."""
+        self._rights.update(right for holdings in scenario.holdings for right in holdings.named)
+        self._waiting_actions: dict[tuple[str, str], list[Action]] = {}
+        """The actions that wait for a milestone, by step and milestone."""
         self._milestones: set[tuple[str, str]] = set()
-        self._orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
+        self._block_orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
         self._spread = Spread(scenario)
-        self._news: set[tuple[str, type[Event], str, int]] = set()
-        self._awaited_known = _awaited_known(scenario)
-        self._unheard: dict[str, str] = {}
-        """The decided steps that are not known everywhere yet, each with its right."""
+        self._seen_updates: set[tuple[str, type[Event], str, int]] = set()
+        self._awaited_records = _find_awaited_records(scenario)
+        self._propagating_steps: dict[str, str] = {}
+        """The record of each step that is final, but has not yet propagated to all ledgers."""
         self._heights: dict[str, Height] = {}
-        self._seen: set[tuple[str, bytes]] = set()
+        self._seen_events: set[tuple[str, bytes]] = set()
+
         for name, world in self.worlds.items():
-            world.driver.tell_milestones(self._reached)
-            world.trace.listen(dict.fromkeys(get_args(SeenOnLedger), (partial(self._seen_on, name),)))
-            world.trace.listen(dict.fromkeys((Requested, StepDecided, FaultBegan, FaultEnded), (self._copy,)))
-            world.trace.listen({BlockCommitted: (partial(self._committed, name),)})
-            world.listen({CalendarJumped: (partial(self._jumped, name),)})
-            world.listen(self._crossing.listeners)
-            world.listen(dict.fromkeys((ItemsListed, ItemsCopied), (partial(self._news_on, name),)))
-            world.listen(self._liars.listeners(name))
-            world.listen(motions.listeners(name))
-            world.driver.complete_motions(motions.complete)
-            for other in hearing_deposits(scenario.links, name):
-                world.driver.show_deposits_to(self.worlds[other])
-            if any(isinstance(one.check, ReadBy) and not one.ledger for one in scenario.expect):
-                world.trace.listen(dict.fromkeys((ContentsTried, DepositShown, LedgerShown), (self.record,)))
+            self._connect(name, world, motions)
+
+    def _connect(self, ledger: str, world: LedgerWorld, motions: LinkMotions) -> None:
+        """Subscribe to the events of one ledger, and connect its driver to the other ledgers."""
+        world.driver.tell_milestones(self._on_milestone)
+        step_and_fault_events = (Requested, StepDecided, FaultBegan, FaultEnded)
+        world.trace.listen(dict.fromkeys(get_args(SeenOnLedger), (partial(self._copy_ledger_event, ledger),)))
+        world.trace.listen(dict.fromkeys(step_and_fault_events, (self._copy_step_or_fault,)))
+        world.trace.listen({BlockCommitted: (partial(self._on_block_committed, ledger),)})
+
+        world.listen({CalendarJumped: (partial(self._on_calendar_jumped, ledger),)})
+        world.listen(self._crossing_steps.listeners)
+        world.listen(dict.fromkeys((ItemsListed, ItemsCopied), (partial(self._on_record_update, ledger),)))
+        world.listen(self._false_signers.listeners(ledger))
+        world.listen(motions.listeners(ledger))
+        world.driver.complete_motions(motions.complete)
+
+        for reached_ledger in hearing_deposits(self.scenario.links, ledger):
+            world.driver.show_deposits_to(self.worlds[reached_ledger])
+        expectations = self.scenario.expect
+        if any(isinstance(expectation.check, ReadBy) and not expectation.ledger for expectation in expectations):
+            world.trace.listen(dict.fromkeys((ContentsTried, DepositShown, LedgerShown), (self.record,)))
 
     def _relayer(self, link: LedgerLink, number: int) -> Carrier:
+        """Create a relayer in this process. A subclass can start it in a process of its own instead."""
         first, second = (self._ends[link.id, name] for name in link.between)
-        return relayer_of(self.scenario, number, (first, second), self._calendar.legal_date, self.record, self._liars)
+        return relayer_of(
+            self.scenario, number, (first, second), self._calendar.legal_date, self.record, self._false_signers
+        )
 
-    def _lock_owner(self, step: str, ledger: str, link: str) -> LockOwner | None:
+    def _create_lock_owner(self, step: str, ledger: str, link: str) -> LockOwner | None:
+        """Create the owner of the title that a step moves; None if the link uses no hash locks."""
         sender = self._ends[link, ledger]
         if not sender.link.hash_lock:
             return None
-        secret, ends = digest_of((self.scenario.seed, "secret", step)), (sender, self._ends[link, sender.link.peer])
-        return LockOwner(step, secret, ends, self._relay_faults[link], self._calendar.legal_date, self.record)
+        receiver = self._ends[link, sender.link.peer]
+        secret = digest_of((self.scenario.seed, "secret", step))
+        faults = self._relay_faults[link]
+        return LockOwner(step, secret, (sender, receiver), faults, self._calendar.legal_date, self.record)
 
-    def _ring(self, ledger: str, office: OfficeId) -> KeyRing:
+    def _get_key_ring(self, ledger: str, office: OfficeId) -> KeyRing:
         if changes_keys(self.parts[ledger]):
             return self.worlds[ledger].ring(office, KeyRole.EVENT)
         return KeyRing(self._setups[ledger].keys[0][office])
@@ -203,7 +224,7 @@ class Ecosystem(ABC, Generic[World_co]):
 
     @abstractmethod
     def run(self, progress: ReportProgress | None = None) -> None:
-        """Play the whole scenario, from `_begin` to `_end`. An interrupt ends the run early, and the traces say so."""
+        """Run the whole scenario, from `_begin` to `_end`. An interrupt ends it early, which the traces record."""
 
     @abstractmethod
     def at(self, moment: Micros, action: Action) -> None:
@@ -218,16 +239,20 @@ class Ecosystem(ABC, Generic[World_co]):
         self.trace.listen(listeners)
 
     def _begin(self) -> None:
+        """Record the start of the run, and schedule its faults, steps, relayers and heartbeats."""
         scenario = self.scenario
         offices = tuple(sorted(office.code for office in scenario.offices))
         self.trace.record(0, RunStarted(scenario.name, scenario.seed, models_of(scenario), offices))
+
         for fault in scenario.faults:
             if isinstance(fault.what, RelayFault):
-                self._plan(fault.from_us, fault.after, fault.reaches, partial(self._begin_fault, fault, fault.what))
+                begin_fault = partial(self._begin_fault, fault, fault.what)
+                self._schedule_or_defer(fault.from_us, fault.after, fault.reaches, begin_fault)
         for world in self.worlds.values():
             world.begin()
-        for step in self._crossing.steps:
-            self._plan(step.at_us, step.after, step.reaches, partial(self._cross, step))
+        for step in self._crossing_steps.steps:
+            self._schedule_or_defer(step.at_us, step.after, step.reaches, partial(self._run_crossing_step, step))
+
         for relayers in self._relayers.values():
             for relayer in relayers:
                 relayer.begin()
@@ -235,97 +260,116 @@ class Ecosystem(ABC, Generic[World_co]):
             if link.heard_within_us:
                 self.at(0, partial(beat, self._ends[link.id, link.between[0]], self._calendar.legal_date, 0))
 
-    def _end(self, now: Micros, why: str) -> None:
-        """Call it when every world has ended."""
+    def _end(self, now: Micros, reason: str) -> None:
+        """Record each ledger's final titles and digest, and the end of the run. Call it when every world has ended."""
         for name, world in self.worlds.items():
-            self._show_titles(now, name, world)
+            self._record_final_titles(now, name, world)
             self.trace.record(now, LedgerEnded(name, world.trace.digest()))
             for kind, count in world.trace.counts.items():
                 self.trace.counts[kind] = self.trace.counts.get(kind, 0) + count
-        self.trace.record(now, RunEnded(why))
+        self.trace.record(now, RunEnded(reason))
 
-    def _show_titles(self, now: Micros, ledger: str, world: LedgerWorld) -> None:
-        """What the running office with the longest ledger says of titles and records, unless it is writing a block."""
-        reported = self._heights.get(ledger, 0)
-        running = [
-            (office.height, code, office) for code, office in world.copies().items() if office.height <= reported
-        ]
-        if not running:
+    def _record_final_titles(self, now: Micros, ledger: str, world: LedgerWorld) -> None:
+        """Record the titles and shared records as the running office with the longest ledger has them.
+
+        An office that is still writing a block is left out.
+        """
+        committed_height = self._heights.get(ledger, 0)
+        copies = {office: copy for office, copy in world.copies().items() if copy.height <= committed_height}
+        if not copies:
             return
-        height, code, office = max(running, key=lambda one: one[0])
+        office = max(copies, key=lambda code: copies[code].height)
+        longest_copy = copies[office]
+        height = longest_copy.height
+
         for right in sorted(self._rights):
-            if (view := office.view(right, self._calendar.legal_date(now))) is not None:
-                self.trace.record(now, TitleShown(ledger, code, height, right, view.title))
+            view = longest_copy.view(right, self._calendar.legal_date(now))
+            if view is not None:
+                self.trace.record(now, TitleShown(ledger, office, height, right, view.title))
+
         for right in dict.fromkeys(RightId(right) for right, _ in self._spread.crossed_links):
-            if (view := office.view(right, self._calendar.legal_date(now))) is not None:
+            view = longest_copy.view(right, self._calendar.legal_date(now))
+            if view is not None:
                 filing = f"{view.origin} {view.kind.value}"
-                self.trace.record(now, RecordShown(ledger, code, height, right, filing, view.title, rows_of(view)))
+                self.trace.record(now, RecordShown(ledger, office, height, right, filing, view.title, rows_of(view)))
 
     # ---- steps and faults that wait --------------------------------------------------------------
 
-    def _cross(self, step: Step, now: Micros) -> None:
-        if not self.worlds[step.ledger].driver.holds_back(step, partial(self._cross, step)):
-            self._crossing.run(step, now)
+    def _run_crossing_step(self, step: Step, now: Micros) -> None:
+        if not self.worlds[step.ledger].driver.holds_back(step, partial(self._run_crossing_step, step)):
+            self._crossing_steps.run(step, now)
 
-    def _plan(self, at_us: Micros | None, after: str | None, milestone: str, action: Action) -> None:
+    def _schedule_or_defer(self, at_us: Micros | None, after: str | None, milestone: str, action: Action) -> None:
+        """Schedule an action at `at_us`, or defer it until the step `after` reaches the milestone."""
         if after is None:
             self.at(at_us or 0, action)
         else:
-            self._waiting.setdefault((after, milestone), []).append(action)
+            self._waiting_actions.setdefault((after, milestone), []).append(action)
 
-    def _reached(self, now: Micros, step: str, milestone: str) -> None:
-        """Start what waits for this milestone, on whichever ledger."""
+    def _on_milestone(self, now: Micros, step: str, milestone: str) -> None:
+        """Start everything that waits for this milestone of a step, on any ledger."""
         if (step, milestone) in self._milestones:
             return
         self._milestones.add((step, milestone))
-        for action in self._waiting.get((step, milestone), ()):
+
+        for action in self._waiting_actions.get((step, milestone), ()):
             self.at(now, action)
         for world in self.worlds.values():
             world.driver.reached_elsewhere(now, step, milestone)
-        if milestone == "final" and step in self._awaited_known:
-            self._unheard[step] = self._awaited_known[step]
-            self.at(now, self._check_known)
 
-    def _check_known(self, now: Micros) -> None:
-        """It runs after the events of a block, so what that block published is on its way by then."""
-        for step, right in tuple(self._unheard.items()):
+        if milestone == "final" and step in self._awaited_records:
+            self._propagating_steps[step] = self._awaited_records[step]
+            self.at(now, self._check_propagation)
+
+    def _check_propagation(self, now: Micros) -> None:
+        """Report the milestone `known` for each step whose record has no update in transit.
+
+        This runs after the events of a block, so the updates that the block published already count as in transit.
+        """
+        for step, right in tuple(self._propagating_steps.items()):
             if not self._spread.is_on_its_way(right):
-                del self._unheard[step]
-                self._reached(now, step, "known")
+                del self._propagating_steps[step]
+                self._on_milestone(now, step, "known")
 
-    def _news_on(self, ledger: str, now: Micros, event: Event) -> None:
+    def _on_record_update(self, ledger: str, now: Micros, event: Event) -> None:
         assert isinstance(event, ItemsListed | ItemsCopied)
-        if (key := (ledger, type(event), event.link, event.number)) not in self._news:
-            self._news.add(key)
-            self._spread.observe(now, OnLedger(ledger, event))
-            if self._unheard:
-                self.at(now, self._check_known)
+        key = (ledger, type(event), event.link, event.number)
+        if key in self._seen_updates:
+            return
+        self._seen_updates.add(key)
+        self._spread.observe(now, OnLedger(ledger, event))
+        if self._propagating_steps:
+            self.at(now, self._check_propagation)
 
-    def _begin_fault(self, fault: Fault, what: RelayFault, now: Micros) -> None:
-        struck = list(zip(self._relayers[what.link], self._relay_faults[what.link], strict=True))[: what.relayers]
+    def _begin_fault(self, fault: Fault, relay_fault: RelayFault, now: Micros) -> None:
+        link = relay_fault.link
+        relayers = list(zip(self._relayers[link], self._relay_faults[link], strict=True))
+        faulty_relayers = relayers[: relay_fault.relayers]
 
-        def end(then: Micros) -> None:
-            self.record(then, FaultEnded(fault.id))
-            for relayer, in_force in struck:
+        def end_fault(ended_at: Micros) -> None:
+            self.record(ended_at, FaultEnded(fault.id))
+            for relayer, active_faults in faulty_relayers:
                 relayer.set_fault(fault.id, None)
-                del in_force[fault.id]
+                del active_faults[fault.id]
 
         self.record(now, FaultBegan(fault.id, fault.kind, ()))
-        for relayer, in_force in struck:
-            relayer.set_fault(fault.id, what)
-            in_force[fault.id] = what
-        self.at(now + fault.for_us, end)
+        for relayer, active_faults in faulty_relayers:
+            relayer.set_fault(fault.id, relay_fault)
+            active_faults[fault.id] = relay_fault
+        self.at(now + fault.for_us, end_fault)
 
     # ---- what the ledgers record -----------------------------------------------------------------
 
-    def _copy(self, now: Micros, event: Event) -> None:
-        """Copy faults, and the steps of the file."""
-        step = event.request if type(event) is Requested else event.step if type(event) is StepDecided else None
-        if step is None or step in self._step_ids:
-            self.record(now, event)
+    def _copy_step_or_fault(self, now: Micros, event: Event) -> None:
+        """Copy an event to the ecosystem's trace, unless it concerns a request that is not a step of the scenario."""
+        if type(event) is Requested and event.request not in self._step_ids:
+            return
+        if type(event) is StepDecided and event.step not in self._step_ids:
+            return
+        self.record(now, event)
 
-    def _jumped(self, ledger: str, now: Micros, event: Event) -> None:
-        """The calendar is shared, so every trace has its jumps. The ledger of the step or load passes them on."""
+    def _on_calendar_jumped(self, ledger: str, now: Micros, event: Event) -> None:
+        """Copy a jump of the shared calendar to all other traces, if a step or load of this ledger caused it."""
         assert type(event) is CalendarJumped
         part = self.parts[ledger]
         if any(step.id == event.step for step in part.steps) or any(load.id == event.step for load in part.load):
@@ -334,38 +378,43 @@ class Ecosystem(ABC, Generic[World_co]):
                 if name != ledger:
                     world.record(now, event)
 
-    def _committed(self, ledger: str, _now: Micros, event: Event) -> None:
+    def _on_block_committed(self, ledger: str, _now: Micros, event: Event) -> None:
         assert type(event) is BlockCommitted
         self._heights[ledger] = max(event.height, self._heights.get(ledger, 0))
 
-    def _seen_on(self, ledger: str, now: Micros, event: Event) -> None:
-        """Every office records the same; keep the first, and any that differs. The background load is left out."""
-        if type(event) is EntryExecuted and event.verb not in HOLDER_VERBS and not self._is_named(event.right):
+    def _copy_ledger_event(self, ledger: str, now: Micros, event: Event) -> None:
+        """Copy a ledger's event to the ecosystem's trace, leaving out the background load.
+
+        Every office reports the same events, so only the first report is kept, and any that differs from it.
+        """
+        if type(event) is EntryExecuted and event.verb not in HOLDER_VERBS and not self._is_scenario_right(event.right):
             return
         assert isinstance(event, SeenOnLedger)
-        for seen in self._orders[ledger, event.office].push(event):
-            assert isinstance(seen, SeenOnLedger)
-            key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(seen, office=_NOBODY)))
-            if key not in self._seen:
-                self._seen.add(key)
-                self.record(now, OnLedger(ledger, seen))
+        for ordered_event in self._block_orders[ledger, event.office].push(event):
+            assert isinstance(ordered_event, SeenOnLedger)
+            key = (ledger, msgspec.msgpack.encode(msgspec.structs.replace(ordered_event, office=_NOBODY)))
+            if key not in self._seen_events:
+                self._seen_events.add(key)
+                self.record(now, OnLedger(ledger, ordered_event))
 
-    def _is_named(self, right: str) -> bool:
-        """True for a right of the file, or one that was split off it."""
+    def _is_scenario_right(self, right: str) -> bool:
+        """Return whether the scenario names this right, or the right from which it was divided."""
         return RightId(right.partition("/")[0]) in self._rights
 
 
-def _awaited_known(scenario: Scenario) -> dict[str, str]:
-    """The steps that a step or a fault waits to be known, each with the name of its record."""
+def _find_awaited_records(scenario: Scenario) -> dict[str, str]:
+    """Map each step whose milestone `known` is awaited by a step or a fault to the name of its record."""
     steps = {step.id: step for step in scenario.steps}
-    awaited = {one.after for one in scenario.steps if one.reaches == "known"}
-    awaited |= {one.after for one in scenario.faults if one.reaches == "known"}
+    awaited = {step.after for step in scenario.steps if step.reaches == "known"}
+    awaited |= {fault.after for fault in scenario.faults if fault.reaches == "known"}
 
-    def record_of(step: Step) -> str:
+    def find_record(step: Step) -> str:
         if isinstance(step.act, Recognise):
             return steps[step.act.source].right
         if isinstance(step.act, Disclose | OnDeposit):
-            return record_of(steps[step.act.contents_of])
-        return step.right or (record_alone(step.office, step.id) if step.is_deposit else "")
+            return find_record(steps[step.act.contents_of])
+        if step.right:
+            return step.right
+        return record_alone(step.office, step.id) if step.is_deposit else ""
 
-    return {name: record_of(step) for name, step in steps.items() if name in awaited}
+    return {name: find_record(step) for name, step in steps.items() if name in awaited}
