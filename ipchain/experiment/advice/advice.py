@@ -1,6 +1,7 @@
-"""`data/advice.json`: what advice found. It is the contract with scripts, and all that the sheet is made from.
+"""The data model of `data/advice.json`, the result of `ipchain advise`.
 
-Times are microseconds, amounts bytes, and shares lie between 0 and 1. Equal needs and seed give equal bytes.
+Scripts rely on this format, and the advice sheet is rendered from it alone. Times are in microseconds, amounts in
+bytes, and shares between 0 and 1. The same needs and seed give the same bytes.
 """
 
 from typing import Annotated, Final, Literal
@@ -14,11 +15,11 @@ FORMAT: Final = "ipchain.advice/1"
 
 Value = bool | int | float | tuple[str, ...]
 Reason = Literal["", "splits", "stands-still", "unsteady", "no-promise", "misses", "not-known", "unnoticed"]
-"""Why a need is not met; empty if it is. `misses`: a figure lies beyond its bound."""
+"""Why a need is not met; empty if it is. `misses` means that a metric exceeds its bound."""
 
 
 class Result(Struct, frozen=True, kw_only=True):
-    """What one candidate showed for one need."""
+    """The result of one candidate for one need."""
 
     need: str
     reason: Reason = ""
@@ -28,7 +29,7 @@ class Result(Struct, frozen=True, kw_only=True):
 
 
 class Row(Struct, frozen=True, kw_only=True):
-    """One way to keep the register, or one constitution."""
+    """One candidate: a design of the register, or a voting rule."""
 
     name: str
     fits: bool
@@ -41,7 +42,10 @@ class Row(Struct, frozen=True, kw_only=True):
 
 
 class Change(Struct, frozen=True):
-    """Another value of one need, and the choice then: empty if nothing fits. 0 is a need that is dropped."""
+    """Another value of one need, and the choice that would follow.
+
+    A `value` of 0 drops the need. `choice` is empty if nothing would fit.
+    """
 
     need: str
     value: Value
@@ -49,9 +53,9 @@ class Change(Struct, frozen=True):
 
 
 class Close(Struct, frozen=True):
-    """A figure of a candidate that is near its bound, and decides the choice.
+    """A close call: a candidate's result that is near its bound, and decides the choice.
 
-    Its need is `price` if that bound is half of what filings cost the first candidate that fits.
+    For the need `price`, the bound is half of the cost of filings under the first candidate that fits.
     """
 
     name: str
@@ -59,7 +63,7 @@ class Close(Struct, frozen=True):
 
 
 class Question(Struct, frozen=True, kw_only=True):
-    """How to keep the register, or how to decide."""
+    """The answer to one of two questions: how to keep the register, or how to take decisions."""
 
     choice: Annotated[str, Meta(description="the name of a row; empty if none fits")]
     rows: tuple[Row, ...]
@@ -69,7 +73,7 @@ class Question(Struct, frozen=True, kw_only=True):
 
     @property
     def chosen(self) -> Row | None:
-        """The row of the choice."""
+        """The chosen row; None if no candidate fits."""
         return next((row for row in self.rows if row.name == self.choice), None)
 
 
@@ -102,10 +106,10 @@ class Advice(Struct, frozen=True, kw_only=True):
 
     @property
     def is_searched(self) -> bool:
-        """False for stored advice of before 0.3, which tried six rules and let the largest office lead."""
+        """False for advice stored before 0.3, which tried only six rules and let the largest office lead."""
         return "adopted" in self.needs
 
     def offices(self, need: str) -> tuple[str, ...]:
-        """The offices that a need names."""
+        """List the offices that a need names."""
         value = self.needs.get(need)
         return value if isinstance(value, tuple) else ()

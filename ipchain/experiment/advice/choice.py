@@ -1,11 +1,11 @@
-"""Choose how to keep the register and how to decide, and find what would change each choice.
+"""Choose a design for the register and a voting rule, and find the changes of needs that would alter each choice.
 
-The first candidate that fits wins. A later one wins only if filings cost the smallest office less than half, and none
-wins against one central database.
+The first candidate that meets all needs wins. A later one wins only if it costs the smallest office less than half as
+much for filings. None wins against a single central database that meets the needs.
 """
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from functools import cached_property, partial
 from itertools import islice
@@ -24,20 +24,20 @@ from ipchain.scenario.needs.table import LEAST_ADOPTED, NEEDS, Budget, Counted, 
 from ipchain.scenario.needs.timers import timers
 
 CLOSE: Final = Fraction(5, 4)
-"""A figure is close to its bound within this factor."""
+"""A metric within this factor of its bound is a close call."""
 
-_DEEPENED: Final = 2
-_MORE_SEEDS: Final = {1: 3, 3: 10}
-"""The winner's slowest trials get ten seeds in two steps, since the first often shows that it must be adjusted."""
+_TRIALS_WITH_MORE_SEEDS: Final = 2
+_NEXT_SEED_COUNT: Final = {1: 3, 3: 10}
+"""The winner's slowest trials get ten seeds in two steps, since the first step often shows that it needs tuning."""
 
 Choose = Callable[[Needs], str]
-"""The name of the choice under these needs; empty if nothing fits."""
+"""Returns the name of the choice under these needs; empty if nothing fits."""
 Fits = Callable[[Needs, str], bool]
-"""Whether the candidate of this name meets these needs."""
+"""Returns whether the candidate with this name meets these needs."""
 
 
 class Adviser:
-    """Asks the judge until it has the advice. `advice` raises `Unplayed` as long as runs are missing."""
+    """Builds the advice from a judge's verdicts. `advice` raises `Unplayed` as long as runs are missing."""
 
     def __init__(self, judge: Judge) -> None:
         self._judge = judge
@@ -46,19 +46,23 @@ class Adviser:
         self._replays: dict[str, str] = {}
 
     def advice(self, runs: int) -> Advice:
-        """All that the sheet says."""
-        needs, chosen = self._needs, self._chosen
-        names = [name for name in NEEDS if not isinstance(NEEDS[name], Counted | Voted)]
+        """Build the complete advice. `runs` is the number of runs on which it rests."""
+        needs = self._needs
+        chosen = self._chosen
         choice = chosen.name if chosen else ""
-        changes = each(partial(self.changes_of_register, chosen), names)
-        conflict = _conflict(needs, names, self._name_chosen) if chosen is None else ()
-        rows = tuple(map(self._row, needs.candidates))
-        close = (*_close(rows, choice), *self._close_prices(rows))
-        register = Question(choice=choice, rows=rows, conflict=conflict, changes=sum(changes, ()), close=close)
+
+        register_needs = [name for name in NEEDS if not isinstance(NEEDS[name], Counted | Voted)]
+        changes = each(partial(self.changes_of_register, chosen), register_needs)
+        conflict = _find_conflict(needs, register_needs, self._choose_name) if chosen is None else ()
+        rows = tuple(map(self._build_candidate_row, needs.candidates))
+        close_calls = (*_find_close_calls(rows, choice), *self._find_close_prices(rows))
+        register = Question(choice=choice, rows=rows, conflict=conflict, changes=sum(changes, ()), close=close_calls)
+
         decisions = self.decisions()
         if chosen and decisions.choice:
             remedies = self._judge.remedies(needs, chosen)
             self._replays[replays.CHOICE] = replays.choice(needs, chosen, remedies, decisions.choice)
+
         return Advice(
             schema=FORMAT,
             name=needs.name,
@@ -68,7 +72,7 @@ class Adviser:
             largest=needs.largest(),
             smallest=needs.smallest,
             entry_bytes=needs.entry_bytes,
-            needs={name: _plain(value) for name, value in needs.wanted.items()},
+            needs={name: _to_json_value(value) for name, value in needs.wanted.items()},
             register=register,
             decisions=decisions,
             seed=needs.seed,
@@ -84,72 +88,96 @@ class Adviser:
 
     @cached_property
     def _chosen(self) -> Candidate | None:
-        """The choice once every candidate has had every trial, and the winner's slowest have had all seeds."""
-        needs, judge = self._needs, self._judge
+        """The winner, once every candidate has run every trial, and the winner's slowest trials have run all seeds."""
+        needs = self._needs
+        judge = self._judge
         while True:
-            each(self._outcomes, needs.candidates)
-            chosen = self._first(needs)
-            slowest = self._slowest(chosen) if chosen else set()
-            more = {trial: seeds for trial in slowest if (seeds := _MORE_SEEDS.get(judge.seeds.get(trial, 1)))}
-            if not more:
+            each(self._judge_candidate, needs.candidates)
+            chosen = self._choose_candidate(needs)
+            if chosen is None:
+                return None
+
+            seed_counts = {}
+            for trial in self._find_slowest_trials(chosen):
+                current_count = judge.seeds.get(trial, 1)
+                if current_count in _NEXT_SEED_COUNT:
+                    seed_counts[trial] = _NEXT_SEED_COUNT[current_count]
+            if not seed_counts:
                 return chosen
-            judge.seeds.update(more)
+            judge.seeds.update(seed_counts)
 
-    def _slowest(self, candidate: Candidate) -> set[Trial]:
-        """The trials that come nearest to their allowed wait."""
-        needs, judge = self._needs, self._judge
-        remedies = judge.remedies(needs, candidate)
-        tried = (need for name in needs.wanted if isinstance(need := NEEDS[name], Tried))
-        outcomes = [one for need in tried for one in judge.outcomes(needs, candidate, remedies, need) if one.trial]
-        outcomes.sort(key=lambda one: -Fraction(one.value or 0, one.bound or 10**9))
-        return {replace(one.trial, patience_us=0) for one in outcomes[:_DEEPENED] if one.trial}
+    def _find_slowest_trials(self, candidate: Candidate) -> set[Trial]:
+        """Find the trials whose time to finality comes closest to its bound."""
+        needs = self._needs
+        remedies = self._judge.remedies(needs, candidate)
+        outcomes: list[Outcome] = []
+        for name in needs.wanted:
+            need = NEEDS[name]
+            if isinstance(need, Tried):
+                need_outcomes = self._judge.outcomes(needs, candidate, remedies, need)
+                outcomes += (outcome for outcome in need_outcomes if outcome.trial)
 
-    def _first(self, needs: Needs, granted: Candidate | None = None) -> Candidate | None:
-        """The choice under these needs. `granted` is known to fit."""
+        outcomes.sort(key=lambda outcome: -Fraction(outcome.value or 0, outcome.bound or 10**9))
+        slowest = outcomes[:_TRIALS_WITH_MORE_SEEDS]
+        return {replace(outcome.trial, patience_us=0) for outcome in slowest if outcome.trial}
+
+    def _choose_candidate(self, needs: Needs, known_to_fit: Candidate | None = None) -> Candidate | None:
+        """Choose the candidate for these needs; None if none fits."""
         best = None
-        for one in needs.candidates:
-            may_win = best is None or (not best.is_central and 2 * self._price(one) < self._price(best))
-            if may_win and (one == granted or self._judge.fits(needs, one)):
-                best = one
+        for candidate in needs.candidates:
+            if best is not None and not self._can_displace(candidate, best):
+                continue
+            if candidate == known_to_fit or self._judge.fits(needs, candidate):
+                best = candidate
         return best
 
-    def _name_chosen(self, needs: Needs, granted: Candidate | None = None) -> str:
-        chosen = self._first(needs, granted)
+    def _can_displace(self, candidate: Candidate, best: Candidate) -> bool:
+        return not best.is_central and 2 * self._compute_price(candidate) < self._compute_price(best)
+
+    def _choose_name(self, needs: Needs, known_to_fit: Candidate | None = None) -> str:
+        chosen = self._choose_candidate(needs, known_to_fit)
         return chosen.name if chosen else ""
 
-    def _price(self, candidate: Candidate) -> int:
-        """The bytes that the filings of a year cost the smallest office that does not lead, under default timers."""
-        needs, payer = self._needs, self._needs.smallest
-        if metered(needs, candidate, frozenset()).leader:
-            payer = next(
-                (one for one in needs.ordering(needs.part_of(candidate.whole, payer))[::-1] if one != payer), payer
-            )
-        year = self._judge.year(needs, candidate, frozenset())[payer]
-        return year["storage"].filings + year["traffic"].filings
+    def _compute_price(self, candidate: Candidate) -> int:
+        """Compute the bytes that a year's filings cost the smallest office that does not lead, under default timers."""
+        needs = self._needs
+        payer = needs.smallest
+        is_payer_leading = bool(metered(needs, candidate, frozenset()).leader)
+        if is_payer_leading:
+            validators = needs.ordering(needs.part_of(candidate.whole, payer))
+            payer = next((office for office in reversed(validators) if office != payer), payer)
 
-    def _close_prices(self, rows: Sequence[Row]) -> Iterator[Close]:
-        """Where filings cost a ledger that fits about half of what they cost the first one."""
-        fitting = [one for one, row in zip(self._needs.candidates, rows, strict=True) if row.fits]
-        for other in fitting[1:] if fitting and not fitting[0].is_central else ():
-            result = Result(need="price", value=self._price(other), bound=self._price(fitting[0]) // 2)
-            if _is_near(result):
-                yield Close(other.name, result)
+        costs = self._judge.year(needs, candidate, frozenset())[payer]
+        return costs["storage"].filings + costs["traffic"].filings
 
-    def _outcomes(self, candidate: Candidate) -> tuple[Remedies, dict[str, Outcome]]:
-        """Its timers after the second chance, and the outcome of each need and both budgets with these."""
-        needs, judge = self._needs, self._judge
-        self._price(candidate)
-        remedies = judge.remedies(needs, candidate)
-        shown = [
+    def _find_close_prices(self, rows: Sequence[Row]) -> Iterator[Close]:
+        """Find the fitting candidates whose filings cost about half as much as under the first that fits."""
+        fitting = [candidate for candidate, row in zip(self._needs.candidates, rows, strict=True) if row.fits]
+        if not fitting or fitting[0].is_central:
+            return
+        first, *rivals = fitting
+        for rival in rivals:
+            result = Result(need="price", value=self._compute_price(rival), bound=self._compute_price(first) // 2)
+            if _is_near_bound(result):
+                yield Close(rival.name, result)
+
+    def _judge_candidate(self, candidate: Candidate) -> tuple[Remedies, dict[str, Outcome]]:
+        """Find a candidate's remedies, and its outcome with them for each stated need and both budgets."""
+        needs = self._needs
+        self._compute_price(candidate)  # only to request its runs
+        remedies = self._judge.remedies(needs, candidate)
+        reported_needs = [
             need
             for need in NEEDS.values()
             if isinstance(need, Budget) or (isinstance(need, Tried) and need.name in needs.wanted)
         ]
-        outcomes = each(partial(judge.outcome, needs, candidate, remedies), shown)
-        return remedies, {need.name: outcome for need, outcome in zip(shown, outcomes, strict=True)}
+        outcomes = each(partial(self._judge.outcome, needs, candidate, remedies), reported_needs)
+        return remedies, {need.name: outcome for need, outcome in zip(reported_needs, outcomes, strict=True)}
 
-    def _row(self, candidate: Candidate) -> Row:
-        needs, (remedies, outcomes) = self._needs, self._outcomes(candidate)
+    def _build_candidate_row(self, candidate: Candidate) -> Row:
+        """Build a candidate's row, and store a replay for each need that it misses."""
+        needs = self._needs
+        remedies, outcomes = self._judge_candidate(candidate)
         results = []
         for name, outcome in outcomes.items():
             path = replays.path_of(candidate.name, name) if outcome.reason else ""
@@ -160,153 +188,195 @@ class Adviser:
             results.append(
                 Result(need=name, reason=outcome.reason, value=outcome.value, bound=outcome.bound, replay=path)
             )
-        before, after = timers(candidate.model, frozenset()), timers(candidate.model, remedies, len(needs.filings))
-        year = self._judge.year(needs, candidate, remedies)
+
+        default_timers = timers(candidate.model, frozenset())
+        tuned_timers = timers(candidate.model, remedies, len(needs.filings))
+        yearly_costs = self._judge.year(needs, candidate, remedies)
         return Row(
             name=candidate.name,
             fits=not any(result.reason for result in results),
             results=tuple(results),
             remedies=tuple(sorted(remedies)),
             settings={
-                key: text if isinstance(text, str) else f"[{', '.join(text)}]"
-                for key, text in after.items()
-                if text != before[key]
+                key: _format_setting(value) for key, value in tuned_timers.items() if value != default_timers[key]
             },
-            year={str(office): paid for office, paid in year.items()},
+            year={str(office): costs for office, costs in yearly_costs.items()},
         )
 
     def changes_of_register(self, chosen: Candidate | None, name: str) -> tuple[Change, ...]:
-        """Where another value of one need changes the choice. Of a need that is not stated, only the nearest."""
-        needs, choice = self._needs, chosen.name if chosen else ""
-        candidates = {one.name: one for one in needs.candidates}
+        """Find the values of the need `name` at which the choice changes; only the nearest if it is not stated."""
+        needs = self._needs
+        choice = chosen.name if chosen else ""
+        candidates = {candidate.name: candidate for candidate in needs.candidates}
 
-        def fits(asked: Needs, row: str) -> bool:
-            return self._judge.fits(asked, candidates[row])
+        def fits(varied_needs: Needs, candidate_name: str) -> bool:
+            return self._judge.fits(varied_needs, candidates[candidate_name])
 
-        easier, harder = _ladders(needs, NEEDS[name])
-        ways = (
-            _changes(needs, name, easier, partial(self._name_chosen, granted=chosen), choice),
-            _changes(needs, name, harder, self._name_chosen, choice, fits),
+        easier, harder = _list_alternative_values(needs, NEEDS[name])
+        searches = (
+            _find_changes(needs, name, easier, partial(self._choose_name, known_to_fit=chosen), choice),
+            _find_changes(needs, name, harder, self._choose_name, choice, fits),
         )
-        most = None if name in needs.wanted else 1
-        return sum(each(lambda way: tuple(islice(way, most)), ways), ())
+        max_changes = None if name in needs.wanted else 1
+        easier_changes, harder_changes = each(lambda search: tuple(islice(search, max_changes)), searches)
+        return easier_changes + harder_changes
 
     # ---- the constitution ------------------------------------------------------------------------
 
     def decisions(self) -> Question:
-        """How to decide. This needs no run."""
-        needs, rules = self._needs, self._rules
-        shown = [
+        """Choose the voting rule. This needs no simulated run."""
+        needs = self._needs
+        rules = self._rules
+        reported_needs = [
             need
             for need in NEEDS.values()
             if isinstance(need, Counted) or (isinstance(need, Voted) and need.name in needs.wanted)
         ]
-        choice, changes = rules.choose(needs), list[Change]()
-        rows = tuple(self._rule_row(name, shown) for name in rules.shown(choice))
-        for need in shown:
-            for values, fits in zip(_ladders(needs, need), (None, rules.fits), strict=True):
-                changes += islice(_changes(needs, need.name, values, rules.choose, choice, fits), 1)
-        conflict = () if choice else _conflict(needs, [need.name for need in shown], rules.choose)
-        return Question(choice=choice, rows=rows, conflict=conflict, changes=tuple(changes), close=_close(rows, choice))
+        choice = rules.choose(needs)
+        rows = tuple(self._build_rule_row(name, reported_needs) for name in rules.shown(choice))
 
-    def _rule_row(self, name: str, shown: Sequence[Counted | Voted]) -> Row:
-        electorate, keys = self._rules.electorate(name), governance_keys(self._needs, name)
-        results = tuple(self._rule_result(name, need) for need in shown)
+        changes: list[Change] = []
+        for need in reported_needs:
+            easier, harder = _list_alternative_values(needs, need)
+            changes += islice(_find_changes(needs, need.name, easier, rules.choose, choice), 1)
+            changes += islice(_find_changes(needs, need.name, harder, rules.choose, choice, rules.fits), 1)
+
+        conflict = () if choice else _find_conflict(needs, [need.name for need in reported_needs], rules.choose)
+        close_calls = _find_close_calls(rows, choice)
+        return Question(choice=choice, rows=rows, conflict=conflict, changes=tuple(changes), close=close_calls)
+
+    def _build_rule_row(self, name: str, reported_needs: Sequence[Counted | Voted]) -> Row:
+        electorate = self._rules.electorate(name)
+        keys = governance_keys(self._needs, name)
+        results = tuple(self._build_rule_result(name, need) for need in reported_needs)
         return Row(
             name=name,
-            fits=not any(one.reason for one in results),
+            fits=not any(result.reason for result in results),
             results=results,
             settings=keys.pop("weights", {}),
-            rule={key: text if isinstance(text, str) else f"[{', '.join(text)}]" for key, text in keys.items()},
+            rule={key: _format_setting(value) for key, value in keys.items()},
             fewest_to_decide=fewest_to_decide(electorate) if electorate.rule.quota_of == "cast" else 0,
         )
 
-    def _rule_result(self, name: str, need: Counted | Voted) -> Result:
-        needs, rules = self._needs, self._rules
-        wanted, value = needs.wanted.get(need.name), rules.figure(name, need.name)
-        plain = float if need.unit == "share" else int
-        bound = plain(wanted) if isinstance(wanted, int | Fraction) else None
+    def _build_rule_result(self, name: str, need: Counted | Voted) -> Result:
+        """Build a voting rule's result for one need, and store a replay if the rule misses it."""
+        needs = self._needs
+        rules = self._rules
+        required = needs.wanted.get(need.name)
+        value = rules.figure(name, need.name)
+        to_number = float if need.unit == "share" else int
+        bound = to_number(required) if isinstance(required, int | Fraction) else None
         if value is None:
             return Result(need=need.name, reason="not-known" if bound else "", bound=bound)
-        path = replays.path_of(name, need.name) if rules.misses(needs, name, need.name) else ""
-        if path and need.name == "adopted":
+        if not rules.misses(needs, name, need.name):
+            return Result(need=need.name, value=to_number(value), bound=bound)
+
+        path = replays.path_of(name, need.name)
+        if need.name == "adopted":
             ballots = rules.motions.failing(rules.electorate(name))
             self._replays[path] = replays.of_failing_motion(needs, name, ballots, value)
-        elif path:
+        else:
             self._replays[path] = replays.of_constitution(needs, name, need)
-        return Result(need=need.name, reason="misses" if path else "", value=plain(value), bound=bound, replay=path)
+        return Result(need=need.name, reason="misses", value=to_number(value), bound=bound, replay=path)
 
 
-def _ladders(needs: Needs, need: Need) -> tuple[list[Wanted], list[Wanted]]:
-    """The easier and the harder values of a need, the nearest first: counts by one, amounts up to a factor of four."""
-    value = needs.wanted.get(need.name, 0)
-    less: list[Wanted]
-    greater: list[Wanted]
-    if isinstance(value, tuple) or need.unit in {"offices", "switch"} or isinstance(need, Noticed):
-        return [0] if value else [], []
+def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[Wanted], list[Wanted]]:
+    """List the easier and the harder values of a need, each with the nearest first.
+
+    Counts vary in steps of one, and amounts up to a factor of four. Any other need can only be dropped.
+    """
+    current = needs.wanted.get(need.name, 0)
+    if isinstance(current, tuple) or need.unit in {"offices", "switch"} or isinstance(need, Noticed):
+        return ([0], []) if current else ([], [])
+
+    lower: list[Wanted]
+    higher: list[Wanted]
     if need.unit == "count":
-        less, greater = [*range(int(value) - 1, -1, -1)], [*range(int(value) + 1, len(needs.members) + 1)]
+        lower = [*range(int(current) - 1, -1, -1)]
+        higher = [*range(int(current) + 1, len(needs.members) + 1)]
     else:
-        steps = (type(value)(value * Fraction(twentieths, 20)) for twentieths in (*range(5, 20), *range(22, 81, 2)))
-        values = [one for one in steps if one and (need.unit != "share" or one <= 1)]
-        less, greater = [one for one in values[::-1] if one < value], [one for one in values if one > value]
+        factors = (Fraction(twentieths, 20) for twentieths in (*range(5, 20), *range(22, 81, 2)))
+        scaled_values = (type(current)(current * factor) for factor in factors)
+        valid_values = [value for value in scaled_values if value and (need.unit != "share" or value <= 1)]
+        lower = [value for value in reversed(valid_values) if value < current]
+        higher = [value for value in valid_values if value > current]
 
-    def possible(values: list[Wanted]) -> list[Wanted]:
-        return [one for one in values if not one or _is_possible(needs.but(need.name, one))]
+    def keep_consistent(values: list[Wanted]) -> list[Wanted]:
+        return [value for value in values if not value or _is_consistent(needs.but(need.name, value))]
 
-    return (possible(less), possible(greater)) if need.harder == "greater" else (possible(greater), possible(less))
+    if need.harder == "greater":
+        return keep_consistent(lower), keep_consistent(higher)
+    return keep_consistent(higher), keep_consistent(lower)
 
 
-def _is_possible(needs: Needs) -> bool:
+def _is_consistent(needs: Needs) -> bool:
     return not any(NEEDS[name].contradiction(needs) for name in needs.wanted)
 
 
-def _changes(
+def _find_changes(
     needs: Needs, name: str, values: Sequence[Wanted], choose: Choose, choice: str, fits: Fits | None = None
 ) -> Iterator[Change]:
-    """Each value from which on the choice is another. Bisection finds it: what meets a need meets an easier one.
+    """Yield each value of the need `name` at which the choice changes.
 
-    `fits` goes with values that get harder. It saves trying the other candidates beyond the change.
+    Bisection works because a candidate that meets a need also meets an easier one. Pass `fits` if the values get
+    harder: it saves trying the other candidates at values beyond the change.
     """
 
-    def differs(value: Wanted) -> bool:
-        asked = needs.but(name, value)
-        return (fits is not None and not fits(asked, choice)) or choose(asked) != choice
+    def changes_choice(value: Wanted) -> bool:
+        varied_needs = needs.but(name, value)
+        if fits is not None and not fits(varied_needs, choice):
+            return True
+        return choose(varied_needs) != choice
 
-    while (choice or not fits) and (values := values[bisect_left(values, 1, key=differs) :]):
-        choice = choose(needs.but(name, values[0]))
-        yield Change(name, _plain(values[0]), choice)
-        values = values[1:]
+    # Once nothing fits, harder values change nothing.
+    while choice or fits is None:
+        first_change = bisect_left(values, 1, key=changes_choice)
+        if first_change == len(values):
+            return
+        choice = choose(needs.but(name, values[first_change]))
+        yield Change(name, _to_json_value(values[first_change]), choice)
+        values = values[first_change + 1 :]
 
 
-def _conflict(needs: Needs, names: Sequence[str], choose: Choose) -> tuple[str, ...]:
-    """Drop each need in turn, and leave it out if still nothing fits. The rest conflict."""
+def _find_conflict(needs: Needs, names: Sequence[str], choose: Choose) -> tuple[str, ...]:
+    """Find a minimal set of needs that no candidate meets: drop each need without which still nothing fits."""
     for name in reversed(names):
-        if name in needs.wanted and not choose(fewer := needs.but(name, 0)):
-            needs = fewer
+        if name not in needs.wanted:
+            continue
+        fewer_needs = needs.but(name, 0)
+        if not choose(fewer_needs):
+            needs = fewer_needs
     return tuple(name for name in names if name in needs.wanted)
 
 
-def _close(rows: Sequence[Row], choice: str) -> tuple[Close, ...]:
-    """Where the choice is near a bound, and where a row before it misses only narrowly."""
-    found: list[Close] = []
+def _find_close_calls(rows: Sequence[Row], choice: str) -> tuple[Close, ...]:
+    """Find the chosen row's results that are near a bound, and those of earlier rows that fail only narrowly."""
+    narrow_misses: list[Close] = []
     for row in rows:
-        deciding = [one for one in row.results if one.reason or row.name == choice]
-        near = [Close(row.name, one) for one in deciding if _is_near(one)]
+        deciding_results = [result for result in row.results if result.reason or row.name == choice]
+        close_calls = [Close(row.name, result) for result in deciding_results if _is_near_bound(result)]
         if row.name == choice:
-            return (*near, *found)
-        if len(near) == len(deciding):
-            found += near
-    return tuple(found)
+            return (*close_calls, *narrow_misses)
+        if len(close_calls) == len(deciding_results):
+            narrow_misses += close_calls
+    return tuple(narrow_misses)
 
 
-def _is_near(result: Result) -> bool:
-    """True for a time, amount or share near its bound. A number of offices is exact, and never close."""
-    need = NEEDS.get(result.need)
-    if result.reason not in {"", "misses"} or (isinstance(need, Counted) and need.unit == "count"):
+def _is_near_bound(result: Result) -> bool:
+    """Return whether a time, amount or share is near its bound. A number of offices is exact, and never near."""
+    if result.reason not in {"", "misses"}:
         return False
-    return bool(result.value and result.bound and 1 / CLOSE <= result.value / result.bound <= CLOSE)
+    need = NEEDS.get(result.need)
+    if isinstance(need, Counted) and need.unit == "count":
+        return False
+    if not result.value or not result.bound:
+        return False
+    return 1 / CLOSE <= result.value / result.bound <= CLOSE
 
 
-def _plain(value: Wanted) -> Value:
+def _format_setting(value: str | Iterable[str]) -> str:
+    return value if isinstance(value, str) else f"[{', '.join(value)}]"
+
+
+def _to_json_value(value: Wanted) -> Value:
     return float(value) if isinstance(value, Fraction) else value

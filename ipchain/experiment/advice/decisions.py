@@ -1,6 +1,7 @@
-"""Which voting rule meets the needs: the consortium's own, else a usual one, else the plainest quota that fits.
+"""Choose the voting rule that meets a consortium's needs.
 
-One office deciding alone comes last.
+The order of preference is the consortium's own rule, a usual rule, the simplest quota that fits, and last one office
+that decides alone.
 """
 
 from bisect import bisect_left
@@ -20,75 +21,89 @@ from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.rules import LEAD, OWN, USUAL, Voting, constitution_of, families
 from ipchain.scenario.needs.table import NEEDS, Counted, Voted
 
-_PLAINEST: Final = 4
-"""Of the quotas in a family that meet the counted needs, so many are put to drawn motions, and the two outermost."""
+_SIMPLEST_QUOTAS: Final = 4
+"""How many of a family's simplest eligible quotas are tested on random motions, besides its lowest and highest."""
 
 
 class Rules:
-    """The figures of the rules for one needs file. Methods take the needs that are asked about."""
+    """Evaluates the voting rules for one needs file. Rules and needs are identified by name.
 
-    def __init__(self, file: Needs) -> None:
-        self._file = file
-        self.motions: Final = Motions(file)
-        self.electorate: Final = cache(self._electorate)
-        self.figure: Final = cache(self._figure)
-        self._counted = cache(self._count)
-        self._families = list(families(file))
+    The `needs` passed to a method may differ from those of the file. `figure` returns a rule's metric for one need.
+    """
+
+    def __init__(self, stated_needs: Needs) -> None:
+        self._stated_needs = stated_needs
+        self.motions: Final = Motions(stated_needs)
+        self.electorate: Final = cache(self._build_electorate)
+        self.figure: Final = cache(self._compute_metric)
+        self._cached_power_metric = cache(self._compute_power_metric)
+        self._families = list(families(stated_needs))
 
     def shown(self, choice: str) -> list[str]:
-        """The rows of the sheet. A usual rule that the consortium has already is shown as its own."""
-        file = self._file
-        usual = (name for name in (*USUAL, choice, "unanimity", LEAD) if name not in {"", OWN})
-        others = (name for name in dict.fromkeys(usual) if constitution_of(file, name) != file.rule)
-        return [*[OWN] * bool(file.rule), *others]
+        """List the rules that the advice sheet shows. A rule that the consortium already has appears as its own."""
+        stated_needs = self._stated_needs
+        own_rule = [OWN] if stated_needs.rule else []
+        names = (name for name in dict.fromkeys((*USUAL, choice, "unanimity", LEAD)) if name not in {"", OWN})
+        other_rules = [name for name in names if constitution_of(stated_needs, name) != stated_needs.rule]
+        return [*own_rule, *other_rules]
 
     def choose(self, needs: Needs) -> str:
-        """The name of the first rule that fits; empty if none does."""
-        searched = (name for family in self._families for name in self._promising(needs, family))
-        names = chain([OWN] * bool(needs.rule), USUAL, searched, (LEAD,))
+        """Return the name of the first rule that fits; empty if none does."""
+        own_rule = [OWN] if needs.rule else []
+        family_rules = (name for family in self._families for name in self._find_promising_rules(needs, family))
+        names = chain(own_rule, USUAL, family_rules, (LEAD,))
         return next((name for name in names if self.fits(needs, name)), "")
 
     def fits(self, needs: Needs, name: str) -> bool:
-        """True if the rule meets every need."""
+        """Return whether the rule meets every need."""
         return not any(self.misses(needs, name, need) for need in NEEDS if isinstance(NEEDS[need], Counted | Voted))
 
     def misses(self, needs: Needs, name: str, need: str) -> bool:
-        """True if the need is asked for, and the rule's figure is beyond it or not known."""
-        if not isinstance(wanted := needs.wanted.get(need), int | Fraction):
+        """Return whether the need is stated, and the rule's metric violates it or cannot be computed."""
+        bound = needs.wanted.get(need)
+        if not isinstance(bound, int | Fraction):
             return False
         value = self.figure(name, need)
-        return value is None or (value < wanted if NEEDS[need].harder == "greater" else value > wanted)
+        if value is None:
+            return True
+        return value < bound if NEEDS[need].harder == "greater" else value > bound
 
-    def _promising(self, needs: Needs, family: Sequence[Voting]) -> Iterator[str]:
-        """A higher quota is blocked by fewer, has more filings behind it, and adopts less. Power follows no order."""
+    def _find_promising_rules(self, needs: Needs, family: Sequence[Voting]) -> Iterator[str]:
+        """Yield the rules of a family that are worth testing. The family is sorted by rising quota.
+
+        With a higher quota, fewer offices can block, a majority represents more filings, and fewer motions are adopted,
+        so bisection applies to these needs. Voting power is not monotonic in the quota.
+        """
 
         def misses(voting: Voting, need: str) -> bool:
             return self.misses(needs, voting.name, need)
 
-        if family[0].is_of_cast and misses(family[0], "lapsed"):  # here the quota makes no motion lapse
+        if family[0].is_of_cast and misses(family[0], "lapsed"):  # a quota of the votes cast makes no motion lapse
             return
-        family = family[: bisect_left(family, 1, key=lambda one: misses(one, "fewest_to_block"))]
-        family = family[bisect_left(family, 1, key=lambda one: not misses(one, "filings_behind")) :]
+
+        family = family[: bisect_left(family, 1, key=lambda voting: misses(voting, "fewest_to_block"))]
+        family = family[bisect_left(family, 1, key=lambda voting: not misses(voting, "filings_behind")) :]
         if not family or misses(family[0], "adopted"):
             return
-        family = family[: bisect_left(family, 1, key=lambda one: misses(one, "adopted"))]
-        plainest = sorted(family, key=lambda one: _awkwardness(one.quota))
-        for order, count in ((plainest, _PLAINEST), (family, 1), (family[::-1], 1)):
-            yield from islice((one.name for one in order if not misses(one, "least_power")), count)
+        family = family[: bisect_left(family, 1, key=lambda voting: misses(voting, "adopted"))]
 
-    def _electorate(self, name: str) -> Electorate:
-        return electorate_of(constitution_of(self._file, name), "upgrade")
+        simplest_first = sorted(family, key=lambda voting: _rank_by_simplicity(voting.quota))
+        for votings, count in ((simplest_first, _SIMPLEST_QUOTAS), (family, 1), (family[::-1], 1)):
+            yield from islice((voting.name for voting in votings if not misses(voting, "least_power")), count)
 
-    def _figure(self, name: str, need: str) -> Fraction | None:
-        """None if there are too many coalitions to count."""
+    def _build_electorate(self, name: str) -> Electorate:
+        return electorate_of(constitution_of(self._stated_needs, name), "upgrade")
+
+    def _compute_metric(self, name: str, need: str) -> Fraction | None:
+        """Compute a rule's metric for one need; None if there are too many coalitions to count."""
         if isinstance(NEEDS[need], Counted):
-            as_game = blocking_game if need == "fewest_to_block" else game_of
-            return self._counted(as_game(self.electorate(name)), need)
-        figure: Fraction = getattr(self.motions, need)(self.electorate(name))
-        return figure
+            build_game = blocking_game if need == "fewest_to_block" else game_of
+            return self._cached_power_metric(build_game(self.electorate(name)), need)
+        value: Fraction = getattr(self.motions, need)(self.electorate(name))
+        return value
 
-    def _count(self, game: Game, need: str) -> Fraction | None:
-        filings = {office: self._file.filings[office] for office in game.players}
+    def _compute_power_metric(self, game: Game, need: str) -> Fraction | None:
+        filings = {office: self._stated_needs.filings[office] for office in game.players}
         try:
             if need == "least_power":
                 return min(member.shapley_shubik for member in power_of(game).members)
@@ -99,6 +114,7 @@ class Rules:
         return Fraction(game.fewest_to_block)
 
 
-def _awkwardness(quota: Fraction) -> tuple[bool, bool, int]:
-    """Small fractions first, then whole per cents, and unanimity last."""
-    return quota == 1, quota.denominator > 12 and bool(100 % quota.denominator), quota.denominator
+def _rank_by_simplicity(quota: Fraction) -> tuple[bool, bool, int]:
+    """Rank a quota for sorting: small denominators and whole percentages first, unanimity last."""
+    is_awkward = quota.denominator > 12 and 100 % quota.denominator != 0
+    return quota == 1, is_awkward, quota.denominator

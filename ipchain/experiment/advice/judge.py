@@ -1,7 +1,8 @@
-"""Whether a candidate meets the needs, by theory and by the runs that are there.
+"""Judge whether a candidate meets the needs, from theory and from the runs available so far.
 
-A question that needs a run which is missing notes it and raises `Unplayed`. The caller plays all noted runs at once,
-and asks again. What is asked depends only on the needs and the runs, so any number of workers gives the same answer.
+A method that lacks a run records it in `Judge.wanted` and raises `Unplayed`. The caller performs all recorded runs at
+once, and calls again. Which runs are requested depends only on the needs and the earlier runs, so the result does not
+depend on the number of workers.
 
 Not here: which candidate is chosen (`choice`).
 """
@@ -38,24 +39,25 @@ Remedies = frozenset[Remedy]
 
 
 class Unplayed(Exception):
-    """The answer needs a run that is not there yet."""
+    """The result depends on a run that has not been performed yet."""
 
 
-def each(ask: Callable[[Given], Made], given: Iterable[Given]) -> list[Made]:
-    """All answers. Raises `Unplayed` only after the last question, so that the runs of all are played together."""
-    answers, is_whole = [], True
-    for one in given:
+def each(evaluate: Callable[[Given], Made], inputs: Iterable[Given]) -> list[Made]:
+    """Evaluate every input. Raise `Unplayed` only after the last, so that all missing runs are requested together."""
+    results = []
+    is_complete = True
+    for argument in inputs:
         try:
-            answers.append(ask(one))
+            results.append(evaluate(argument))
         except Unplayed:
-            is_whole = False
-    if not is_whole:
+            is_complete = False
+    if not is_complete:
         raise Unplayed
-    return answers
+    return results
 
 
 class Outcome(Struct, frozen=True):
-    """What one need showed: the worst `value`, with its trial and seed. `bound` is None if anything will do."""
+    """The result for one need: the worst `value`, with its trial and seed. `bound` is None if there is no limit."""
 
     reason: Reason = ""
     value: int | None = None
@@ -63,13 +65,14 @@ class Outcome(Struct, frozen=True):
     trial: Trial | None = None
     seed: int = 0
     is_beyond: bool = False
-    """More offices lie in the trial than its model tolerates."""
+    """True if the trial has more Byzantine offices than its model tolerates."""
 
 
 class Judge:
-    """Judges by the runs of one needs file, which are known by cell and seed. `wanted` collects the missing ones.
+    """Judges candidates by the runs for one needs file. `runs` are keyed by cell and seed.
 
-    Methods take the needs that are asked about, which may differ from the file's. `seeds` has the trials with several.
+    The `needs` passed to a method may differ from those of the `file`. `wanted` collects the missing runs, and `seeds`
+    has the number of seeds of each trial that gets more than one.
     """
 
     def __init__(self, file: Needs, runs: Mapping[tuple[str, int], FinishedRun]) -> None:
@@ -77,146 +80,193 @@ class Judge:
         self.wanted: Final[dict[tuple[Trial, int], None]] = {}
         self.seeds: Final[dict[Trial, int]] = {}
         self._runs = runs
-        self._years: dict[Trial, dict[OfficeId, dict[str, Yearly]]] = {}
-        self._seen: dict[tuple[Trial, int], Outcome] = {}
+        self._yearly_costs: dict[Trial, dict[OfficeId, dict[str, Yearly]]] = {}
+        self._run_outcomes: dict[tuple[Trial, int], Outcome] = {}
 
     def fits(self, needs: Needs, candidate: Candidate) -> bool:
-        """True if one setting of its timers meets all needs. Asks for no run after the first that decides."""
-        if not all(need.is_promised(needs, candidate) for need in _asked(needs) if isinstance(need, Tried)):
+        """Return whether some tuning of the candidate meets all needs. No run is requested once that is decided."""
+        tried_needs = (need for need in _list_stated_needs(needs) if isinstance(need, Tried))
+        if not all(need.is_promised(needs, candidate) for need in tried_needs):
             return False
-        # What asks for more than the file needs the remedies that the file needs.
+
+        # Needs that are at least as demanding as the file's require at least the same remedies.
         is_harder = all(
             NEEDS[name].is_within(value, needs.wanted.get(name)) for name, value in self.file.wanted.items()
         )
         remedies: Remedies | None = self.remedies(self.file, candidate) if is_harder else frozenset()
         while remedies is not None:
-            missed = next(self._missed(needs, candidate, remedies), None)
-            if missed is None:
+            missed_need = next(self._find_missed_needs(needs, candidate, remedies), None)
+            if missed_need is None:
                 return True
-            remedies = _more(candidate, remedies, missed)
+            remedies = _extend_remedies(candidate, remedies, missed_need)
         return False
 
     def remedies(self, needs: Needs, candidate: Candidate) -> Remedies:
-        """The second chance: every remedy for a need that theory allows and a run misses."""
+        """Collect the remedies, or timer tunings, for every need that theory allows but a run misses."""
         remedies: Remedies = frozenset()
-        while more := next(
-            filter(None, (_more(candidate, remedies, need) for need in self._missed(needs, candidate, remedies))), None
-        ):
-            remedies = more
-        return remedies
+        while True:
+            missed_needs = self._find_missed_needs(needs, candidate, remedies)
+            extensions = (_extend_remedies(candidate, remedies, need) for need in missed_needs)
+            extended_remedies = next(filter(None, extensions), None)
+            if extended_remedies is None:
+                return remedies
+            remedies = extended_remedies
 
     def outcome(self, needs: Needs, candidate: Candidate, remedies: Remedies, need: Tried | Budget) -> Outcome:
-        """The first trial that misses the need, else the slowest."""
+        """Judge one need. Return the outcome of the first trial that misses it, or else that of the slowest."""
         if isinstance(need, Budget):
             total = self.year(needs, candidate, remedies)[needs.smallest][need.name].total
             bound = needs.count(need.name) or None
             return Outcome("misses" if bound and total > bound else "", total, bound)
+
         worst = Outcome()
         for outcome in self.outcomes(needs, candidate, remedies, need):
             if outcome.reason:
                 return outcome
-            worst = max(outcome, worst, key=lambda one: (one.is_beyond, one.value or 0))
+            worst = max(outcome, worst, key=lambda trial_outcome: (trial_outcome.is_beyond, trial_outcome.value or 0))
         return worst if need.is_promised(needs, candidate) else replace(worst, reason="no-promise")
 
     def outcomes(self, needs: Needs, candidate: Candidate, remedies: Remedies, need: Tried) -> Iterator[Outcome]:
-        """Of each trial of the need, the worst run. A trial that only shows what theory knows is not prolonged."""
+        """Yield the outcome of the worst run of each trial of a need.
+
+        A trial is repeated with a longer timeout only if theory guarantees the need for this candidate.
+        """
         if isinstance(need, Noticed):
-            runs = {trial: self._run((trial, self.file.seed)) for trial in need.trials(needs, candidate)}
-            missed = (trial for trial, run in runs.items() if any(one.word != "holds" for one in run.findings))
-            yield from (Outcome("unnoticed", trial=trial, seed=self.file.seed) for trial in missed)
+            runs = {trial: self._require_run((trial, self.file.seed)) for trial in need.trials(needs, candidate)}
+            for trial, run in runs.items():
+                if any(finding.word != "holds" for finding in run.findings):
+                    yield Outcome("unnoticed", trial=trial, seed=self.file.seed)
             return
-        allowed_us, is_promised = needs.count(need.allowed), need.is_promised(needs, candidate)
-        longest_us = min(allowed_us or LONGEST_WAIT_US, LONGEST_WAIT_US)
-        for plain in need.trials(needs, candidate):
-            trial = replace(plain, remedies=remedies)
-            patience_us, *longer = patiences(self.file, trial)
-            worst = self._worst(trial, patience_us)
-            while patience_us < min(worst.value or 0, longest_us) and is_promised:
-                patience_us = longer.pop(0)
-                worst = self._worst(trial, patience_us)
-            late: Reason = "misses" if is_promised else "stands-still"
-            is_late = (worst.value or 0) > (longest_us if is_promised else patience_us)
-            yield replace(worst, reason=worst.reason or (late if is_late else ""), bound=allowed_us or None)
+
+        allowed_us = needs.count(need.allowed)
+        is_promised = need.is_promised(needs, candidate)
+        max_wait_us = min(allowed_us or LONGEST_WAIT_US, LONGEST_WAIT_US)
+        for untuned_trial in need.trials(needs, candidate):
+            trial = replace(untuned_trial, remedies=remedies)
+            timeout_us, *longer_timeouts_us = patiences(self.file, trial)
+            worst = self._find_worst_outcome(trial, timeout_us)
+            while is_promised and timeout_us < min(worst.value or 0, max_wait_us):
+                timeout_us = longer_timeouts_us.pop(0)
+                worst = self._find_worst_outcome(trial, timeout_us)
+
+            reason = worst.reason
+            wait_limit_us = max_wait_us if is_promised else timeout_us
+            if not reason and (worst.value or 0) > wait_limit_us:
+                reason = "misses" if is_promised else "stands-still"
+            yield replace(worst, reason=reason, bound=allowed_us or None)
 
     def year(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> dict[OfficeId, dict[str, Yearly]]:
-        """What each office pays in a year."""
-        busy = metered(needs, candidate, remedies)
-        if busy not in self._years:
-            idle_run, busy_run = each(self._run, [(idle(busy), self.file.seed), (busy, self.file.seed)])
-            self._years[busy] = {
-                office: {
-                    metric.removesuffix("_per_year"): year_of(
-                        idle_run.figure(f"{metric}.{office}") or 0,
-                        busy_run.figure(f"{metric}.{office}") or 0,
-                        self.scale(busy, office),
-                    )
-                    for metric in PER_YEAR.values()
-                }
-                for office in self.file.seated("", has_joiners=busy.has_joiners)
+        """Forecast each office's yearly costs, by metric, from an idle run and a busy run."""
+        busy_trial = metered(needs, candidate, remedies)
+        if busy_trial in self._yearly_costs:
+            return self._yearly_costs[busy_trial]
+
+        seed = self.file.seed
+        idle_run, busy_run = each(self._require_run, [(idle(busy_trial), seed), (busy_trial, seed)])
+        costs: dict[OfficeId, dict[str, Yearly]] = {}
+        for office in self.file.seated("", has_joiners=busy_trial.has_joiners):
+            costs[office] = {
+                metric.removesuffix("_per_year"): year_of(
+                    idle_run.figure(f"{metric}.{office}") or 0,
+                    busy_run.figure(f"{metric}.{office}") or 0,
+                    self.scale(busy_trial, office),
+                )
+                for metric in PER_YEAR.values()
             }
-        return self._years[busy]
+        self._yearly_costs[busy_trial] = costs
+        return costs
 
-    def scale(self, busy: Trial, office: OfficeId) -> Fraction:
-        """The filings of a year on this office's ledger, over those of a year at the pace of the busy run."""
-        part = self.file.part_of(busy.part, office)
-        filings = sum(self.file.filings[one] for one in self.file.seated(part, has_joiners=busy.has_joiners))
-        per_second = self._run((busy, self.file.seed)).figure(f"throughput.{office}")
-        return filings * entries_in_filing(self.file) / (per_second * (YEAR // SECOND)) if per_second else Fraction(0)
+    def scale(self, busy_trial: Trial, office: OfficeId) -> Fraction:
+        """Compute the ratio of the real yearly filings on this office's ledger to those at the busy run's rate."""
+        part = self.file.part_of(busy_trial.part, office)
+        members = self.file.seated(part, has_joiners=busy_trial.has_joiners)
+        filings = sum(self.file.filings[member] for member in members)
 
-    def _missed(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> Iterator[Tried | Budget]:
-        """The needs that theory allows and a run misses. A varied one is likeliest to; budgets need no further run."""
-        stated = {name for name, value in needs.wanted.items() if value == self.file.wanted.get(name)}
-        for need in sorted(_asked(needs), key=lambda need: (need.name in stated, isinstance(need, Tried))):
+        entries_per_second = self._require_run((busy_trial, self.file.seed)).figure(f"throughput.{office}")
+        if not entries_per_second:
+            return Fraction(0)
+        return filings * entries_in_filing(self.file) / (entries_per_second * (YEAR // SECOND))
+
+    def _find_missed_needs(self, needs: Needs, candidate: Candidate, remedies: Remedies) -> Iterator[Tried | Budget]:
+        """Yield the needs that theory allows but a run misses.
+
+        Needs that differ from the file's come first, because they are the most likely to be missed. Budgets come before
+        trials, because they need no further run.
+        """
+        unchanged = {name for name, value in needs.wanted.items() if value == self.file.wanted.get(name)}
+        for need in sorted(
+            _list_stated_needs(needs), key=lambda need: (need.name in unchanged, isinstance(need, Tried))
+        ):
             is_allowed = isinstance(need, Budget) or need.is_promised(needs, candidate)
             if is_allowed and self.outcome(needs, candidate, remedies, need).reason:
                 yield need
 
-    def _worst(self, trial: Trial, patience_us: Micros) -> Outcome:
+    def _find_worst_outcome(self, trial: Trial, timeout_us: Micros) -> Outcome:
+        """Find the worst outcome among the seeds of a trial: a fork, else any other failure, else the longest wait."""
         seeds = range(self.file.seed, self.file.seed + self.seeds.get(trial, 1))
-        seen = each(self._shown, [(replace(trial, patience_us=patience_us), seed) for seed in seeds])
-        return max(seen, key=lambda one: (one.reason == "splits", bool(one.reason), one.value or 0))
+        outcomes = each(self._judge_run, [(replace(trial, patience_us=timeout_us), seed) for seed in seeds])
+        return max(outcomes, key=lambda outcome: (outcome.reason == "splits", bool(outcome.reason), outcome.value or 0))
 
-    def _run(self, played: tuple[Trial, int]) -> FinishedRun:
-        run = self._runs.get((played[0].name, played[1]))
+    def _require_run(self, trial_and_seed: tuple[Trial, int]) -> FinishedRun:
+        """Return a finished run, or record it as missing and raise `Unplayed`."""
+        trial, seed = trial_and_seed
+        run = self._runs.get((trial.name, seed))
         if run is None:
-            self.wanted[played] = None
+            self.wanted[trial_and_seed] = None
             raise Unplayed
         return run
 
-    def _shown(self, played: tuple[Trial, int]) -> Outcome:
-        """The longest wait of a run, and what broke, whatever wait is allowed."""
-        if played not in self._seen:
-            run, trial = self._run(played), played[0]
-            wait = run.figure("time_to_final.max")
-            failed = {one.id for one in run.findings if one.word == "does-not-hold"}
-            broke = {one for one in failed if not one.startswith((IN_TIME, PROMISED))}
-            # The first filing, which is due at the start, has then waited for the whole trial.
-            is_open = wait is None or wait > trial.patience_us + filing_us(self.file, trial)
-            reason: Reason = "stands-still" if is_open or broke - {STEADY} else "unsteady" if broke else ""
-            reason = "splits" if broke & set(SAFETY) else reason
-            self._seen[played] = Outcome(reason, int(wait or 0), None, *played, PROMISED in failed)
-        return self._seen[played]
+    def _judge_run(self, trial_and_seed: tuple[Trial, int]) -> Outcome:
+        """Find a run's longest time to finality and what failed in it, regardless of the wait that the needs allow."""
+        if trial_and_seed in self._run_outcomes:
+            return self._run_outcomes[trial_and_seed]
+
+        trial, seed = trial_and_seed
+        run = self._require_run(trial_and_seed)
+        wait_us = run.figure("time_to_final.max")
+        failed_checks = {finding.id for finding in run.findings if finding.word == "does-not-hold"}
+        violations = {check for check in failed_checks if not check.startswith((IN_TIME, PROMISED))}
+        # The first filing, which is due at the start, has then waited for the whole trial.
+        is_stalled = wait_us is None or wait_us > trial.patience_us + filing_us(self.file, trial)
+
+        reason: Reason = ""
+        if violations & set(SAFETY):
+            reason = "splits"
+        elif is_stalled or violations - {STEADY}:
+            reason = "stands-still"
+        elif violations:
+            reason = "unsteady"
+
+        outcome = Outcome(reason, int(wait_us or 0), trial=trial, seed=seed, is_beyond=PROMISED in failed_checks)
+        self._run_outcomes[trial_and_seed] = outcome
+        return outcome
 
 
 def metered(needs: Needs, candidate: Candidate, remedies: Remedies) -> Trial:
-    """The busy trial of a candidate. Any validator can come to lead, so the office with the budgets does."""
+    """Build the trial that measures a candidate's costs under load.
+
+    Any validator can become the leader, so the office to which the budgets apply leads if it can.
+    """
     may_lead = needs.smallest in needs.ordering(needs.part_of(candidate.whole, needs.smallest))
     leader = needs.smallest if may_lead and candidate.model != "hub" else ""
     has_joiners = "joining" in needs.wanted
     return Trial(candidate.model, candidate.whole, "busy", remedies - {"short"}, has_joiners=has_joiners, leader=leader)
 
 
-def idle(busy: Trial) -> Trial:
-    """The same without filings."""
-    return replace(busy, kind="idle", remedies=busy.remedies - {"quick"})
+def idle(busy_trial: Trial) -> Trial:
+    """Build the counterpart of a busy trial that has no filings."""
+    return replace(busy_trial, kind="idle", remedies=busy_trial.remedies - {"quick"})
 
 
-def _asked(needs: Needs) -> list[Tried | Budget]:
+def _list_stated_needs(needs: Needs) -> list[Tried | Budget]:
     return [need for name, need in NEEDS.items() if name in needs.wanted and isinstance(need, Tried | Budget)]
 
 
-def _more(candidate: Candidate, remedies: Remedies, missed: Tried | Budget) -> Remedies | None:
-    """The remedies with the fewest more for this need that change a timer; None if there are none."""
-    before = timers(candidate.model, remedies)
-    longer = (remedies.union(missed.remedies[: count + 1]) for count in range(len(missed.remedies)))
-    return next((more for more in longer if timers(candidate.model, more) != before), None)
+def _extend_remedies(candidate: Candidate, remedies: Remedies, missed_need: Tried | Budget) -> Remedies | None:
+    """Add the missed need's remedies one by one, until a timer changes. Return None if none changes a timer."""
+    current_timers = timers(candidate.model, remedies)
+    for count in range(1, len(missed_need.remedies) + 1):
+        extended_remedies = remedies.union(missed_need.remedies[:count])
+        if timers(candidate.model, extended_remedies) != current_timers:
+            return extended_remedies
+    return None

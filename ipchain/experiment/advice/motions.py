@@ -1,6 +1,7 @@
-"""How motions end under a rule, if the members vote as the needs file says. The ledger's own tally counts them.
+"""Compute how motions end under a voting rule, if the members vote as the needs file assumes.
 
-No ledger is run, so that a search can try many rules, also for 128 members.
+The ballots are counted by the ledger's own tally, but no ledger is simulated. A search can therefore try many rules,
+even for 128 members.
 """
 
 from bisect import bisect_left
@@ -23,127 +24,180 @@ from ipchain.scenario_driver.distributions import UNIT, exponential_at
 from ipchain.scenario_driver.voters import VoterContext, drawn_vote
 
 _ORDERS: Final = 1000
-"""Where votes differ, it matters who says yes: so many orders of the members are drawn."""
-_NEGLIGIBLE: Final = 1e-7
+"""About how many random orders of the members are used where it matters which offices vote yes."""
+_NEGLIGIBLE_PROBABILITY: Final = 1e-7
 
 Cast = list[tuple[Micros, OfficeId, Choice]]
 """The ballots on one motion, in the order of their delays."""
 
 
 class Motions:
-    """The figures of one needs file."""
+    """The voting statistics for one needs file.
+
+    `adopted`, `lapsed`, `losing` and `time_to_decide` are looked up by the name of the need that they measure.
+    """
 
     def __init__(self, needs: Needs) -> None:
         self._needs = needs
 
     def adopted(self, electorate: Electorate) -> Fraction:
-        """Of the motions that more than half of the members want, the share adopted. Exact for equal votes."""
-        adopted = fsum(
-            chance for chance, ballots in self._wanted(electorate) if _ends(electorate, ballots) == "adopted"
+        """Compute the share adopted among the motions that a majority of members supports. Exact for equal votes."""
+        share = fsum(
+            probability
+            for probability, ballots in self._list_weighted_ballots(electorate)
+            if _decide(electorate, ballots) == "adopted"
         )
-        return Fraction(round(adopted * 10_000), 10_000)
+        return Fraction(round(share * 10_000), 10_000)
 
     def failing(self, electorate: Electorate) -> Ballots:
-        """The likeliest ballots with which a motion fails although most members want it."""
-        failed = (one for one in self._wanted(electorate) if _ends(electorate, one[1]) != "adopted")
-        return _counting(electorate, max(failed, key=lambda one: one[0])[1])
+        """Find the most probable ballots with which a motion fails although a majority of members supports it."""
+        failures = (
+            (probability, ballots)
+            for probability, ballots in self._list_weighted_ballots(electorate)
+            if _decide(electorate, ballots) != "adopted"
+        )
+        _, likeliest_ballots = max(failures, key=lambda failure: failure[0])
+        return _keep_entitled(electorate, likeliest_ballots)
 
     def lapsed(self, electorate: Electorate) -> Fraction:
-        """The share of the drawn motions that end without a result."""
-        return Fraction(sum(_ends(electorate, _ballots(cast)) == "lapsed" for cast in self._drawn), MOTIONS)
+        """Compute the share of the random motions that end without a result."""
+        outcomes = [_decide(electorate, _to_ballots(timed_ballots)) for timed_ballots in self._random_motions]
+        return Fraction(outcomes.count("lapsed"), MOTIONS)
 
     def losing(self, electorate: Electorate) -> Fraction:
-        """The greatest share of an office's ballots that lose."""
-        sided, lost = Counter[OfficeId](), Counter[OfficeId]()
-        for ballots in (_counting(electorate, _ballots(cast)) for cast in self._drawn):
-            loses = "no" if outcome_of(electorate, ballots) == "adopted" else "yes"
-            sided.update(ballots.keys())
-            lost.update(office for office, choice in ballots.items() if choice == loses)
-        return max((Fraction(lost[office], count) for office, count in sided.items()), default=Fraction(0))
+        """Compute the largest share of ballots that any one office casts on the losing side."""
+        ballots_cast = Counter[OfficeId]()
+        ballots_lost = Counter[OfficeId]()
+        for timed_ballots in self._random_motions:
+            ballots = _keep_entitled(electorate, _to_ballots(timed_ballots))
+            losing_choice = "no" if outcome_of(electorate, ballots) == "adopted" else "yes"
+            ballots_cast.update(ballots.keys())
+            ballots_lost.update(office for office, choice in ballots.items() if choice == losing_choice)
+
+        shares = (Fraction(ballots_lost[office], count) for office, count in ballots_cast.items())
+        return max(shares, default=Fraction(0))
 
     def time_to_decide(self, electorate: Electorate) -> Fraction:
-        """The median time until no further ballot can change the result."""
-        entitled, times = set(electorate.entitled), []
-        for cast in ([one for one in drawn if one[1] in entitled] for drawn in self._drawn):
-            starts = [cast[: last + 1] for last in range(len(cast))]
-            last = bisect_left(starts, 1, key=lambda start: bool(certain_outcome(electorate, _ballots(start))))
-            times.append(cast[last][0] if cast[last:] else self._needs.voters.open_for_us)
-        return Fraction(sorted(times)[(MOTIONS - 1) // 2])
+        """Compute the median time until no further ballot can change the result."""
+        entitled = set(electorate.entitled)
+
+        def is_decided(timed_ballots: Cast) -> bool:
+            return bool(certain_outcome(electorate, _to_ballots(timed_ballots)))
+
+        times_us = []
+        for all_ballots in self._random_motions:
+            ballots = [(delay_us, office, choice) for delay_us, office, choice in all_ballots if office in entitled]
+            prefixes = [ballots[: index + 1] for index in range(len(ballots))]
+            deciding_index = bisect_left(prefixes, 1, key=is_decided)
+            if deciding_index < len(ballots):
+                decided_after_us, _, _ = ballots[deciding_index]
+            else:
+                decided_after_us = self._needs.voters.open_for_us
+            times_us.append(decided_after_us)
+        return Fraction(sorted(times_us)[(MOTIONS - 1) // 2])
 
     @cached_property
-    def _drawn(self) -> list[Cast]:
-        """The motions that a scenario with these voters and this seed has."""
-        needs, voters, never = self._needs, self._needs.voters, Fraction(0)
-        habits = (voters.open_for_us, voters.turnout, voters.delay_us, voters.support, never, "", "", never)
+    def _random_motions(self) -> list[Cast]:
+        """The ballots on the same motions as in a simulated scenario with these voters and this seed."""
+        return [sorted(self._draw_ballots(number)) for number in range(1, MOTIONS + 1)]
 
-        def cast_on(number: int) -> Iterator[tuple[Micros, OfficeId, Choice]]:
-            for office in needs.members:
-                stream = RandomStream(needs.seed, f"voter:{PREFIX}{number}:{office}")
-                vote = drawn_vote(VoterContext(office, number, office, *habits, stream))
-                if vote and vote.delay_us < voters.open_for_us:
-                    yield vote.delay_us, office, "yes" if vote.choice == "yes" else "no"
+    def _draw_ballots(self, motion_number: int) -> Iterator[tuple[Micros, OfficeId, Choice]]:
+        """Draw the ballots on one motion that arrive within the voting period."""
+        voters = self._needs.voters
+        for office in self._needs.members:
+            context = VoterContext(
+                office=office,
+                number=motion_number,
+                proposer=office,
+                open_for_us=voters.open_for_us,
+                turnout=voters.turnout,
+                delay_us=voters.delay_us,
+                support=voters.support,
+                abstain=Fraction(0),
+                bloc="",
+                line="",
+                cohesion=Fraction(0),
+                random=RandomStream(self._needs.seed, f"voter:{PREFIX}{motion_number}:{office}"),
+            )
+            vote = drawn_vote(context)
+            if vote and vote.delay_us < voters.open_for_us:
+                yield vote.delay_us, office, "yes" if vote.choice == "yes" else "no"
 
-        return [sorted(cast_on(number)) for number in range(1, MOTIONS + 1)]
-
-    def _wanted(self, electorate: Electorate) -> list[tuple[float, Ballots]]:
-        is_equal = all(
-            set(one.weights) == {(office, 1) for office in electorate.members} for one in electorate.chambers
-        )
-        return self._by_counts if is_equal and not electorate.rule.veto else self._by_offices
+    def _list_weighted_ballots(self, electorate: Electorate) -> list[tuple[float, Ballots]]:
+        """List the possible ballots on a motion that a majority supports, each with its probability."""
+        equal_weights = {(office, 1) for office in electorate.members}
+        has_equal_votes = all(set(chamber.weights) == equal_weights for chamber in electorate.chambers)
+        if has_equal_votes and not electorate.rule.veto:
+            return self._ballots_by_count
+        return self._ballots_by_office
 
     @cached_property
-    def _by_counts(self) -> list[tuple[float, Ballots]]:
-        """Each number of yes and of no on a motion that most members want, with its chance."""
-        members, voters = self._needs.members, self._needs.voters
-        count, most = len(members), len(members) // 2 + 1
-        in_time = bisect_left(
-            range(UNIT), voters.open_for_us, key=lambda u: voters.delay_us * exponential_at(u) // UNIT
+    def _ballots_by_count(self) -> list[tuple[float, Ballots]]:
+        """Ballots for each number of yes and no votes on a motion that a majority supports, with their probability."""
+        members = self._needs.members
+        voters = self._needs.voters
+        member_count = len(members)
+        majority = member_count // 2 + 1
+
+        # The probability that k of n members vote within the voting period, as `turnout[n][k]`.
+        timely_draws = bisect_left(
+            range(UNIT), voters.open_for_us, key=lambda draw: voters.delay_us * exponential_at(draw) // UNIT
         )
-        voting = _binomials(count, voters.turnout * Fraction(in_time, UNIT))
-        # If nobody ever wants anything, a bare majority stands for the motions that most want.
-        wanting = _binomials(count, voters.support)[count][most:]
-        total = fsum(wanting)
-        chances = [one / total for one in wanting] if total else [1.0]
-        found: list[tuple[float, Ballots]] = []
-        for yes in range(count + 1):
-            for no in range(count + 1 - yes):
-                chance = fsum(
-                    share * voting[want][yes] * voting[count - want][no]
-                    for want, share in enumerate(chances, most)
-                    if yes <= want <= count - no
+        turnout = _tabulate_binomials(member_count, voters.turnout * Fraction(timely_draws, UNIT))
+
+        # The distribution of the number of supporters, given a majority. If that is impossible, assume a bare majority.
+        support = _tabulate_binomials(member_count, voters.support)[member_count][majority:]
+        total = fsum(support)
+        conditional_support = [probability / total for probability in support] if total else [1.0]
+
+        weighted_ballots: list[tuple[float, Ballots]] = []
+        for yes in range(member_count + 1):
+            for no in range(member_count + 1 - yes):
+                probability = fsum(
+                    share * turnout[supporters][yes] * turnout[member_count - supporters][no]
+                    for supporters, share in enumerate(conditional_support, majority)
+                    if yes <= supporters <= member_count - no
                 )
-                choices: list[Choice] = ["yes" if place < yes else "no" for place in range(yes + no)]
-                found += [(chance, dict(zip(members, choices, strict=False)))] * (chance > _NEGLIGIBLE)
-        return found
+                if probability > _NEGLIGIBLE_PROBABILITY:
+                    choices: list[Choice] = ["yes" if index < yes else "no" for index in range(yes + no)]
+                    weighted_ballots.append((probability, dict(zip(members, choices, strict=False))))
+        return weighted_ballots
 
     @cached_property
-    def _by_offices(self) -> list[tuple[float, Ballots]]:
-        """The same ballots, dealt out to the members in drawn orders."""
-        members, stream = self._needs.members, RandomStream(self._needs.seed, "orders")
-        drawn = (stream.sample(members, len(members)) for _ in range(_ORDERS // len(members) + 1))
-        orders = cycle(order[turn:] + order[:turn] for order in drawn for turn in range(len(members)))
-        found: dict[frozenset[tuple[OfficeId, Choice]], float] = defaultdict(float)
-        for chance, ballots in self._by_counts:
-            times = int(chance * _ORDERS) + 1
-            for order in islice(orders, times):
-                found[frozenset(zip(order, ballots.values(), strict=False))] += chance / times
-        return [(chance, dict(sorted(ballots))) for ballots, chance in found.items()]
+    def _ballots_by_office(self) -> list[tuple[float, Ballots]]:
+        """The ballots of `_ballots_by_count`, assigned to the members in random orders and their rotations."""
+        members = self._needs.members
+        stream = RandomStream(self._needs.seed, "orders")
+        shuffles = (stream.sample(members, len(members)) for _ in range(_ORDERS // len(members) + 1))
+        orders = cycle(order[shift:] + order[:shift] for order in shuffles for shift in range(len(members)))
+
+        probabilities: dict[frozenset[tuple[OfficeId, Choice]], float] = defaultdict(float)
+        for probability, ballots in self._ballots_by_count:
+            order_count = int(probability * _ORDERS) + 1
+            for order in islice(orders, order_count):
+                probabilities[frozenset(zip(order, ballots.values(), strict=False))] += probability / order_count
+        return [(probability, dict(sorted(ballots))) for ballots, probability in probabilities.items()]
 
 
-def _binomials(count: int, chance: Fraction) -> list[list[float]]:
-    """By `[n][k]`, the chance of k in n. Powers of fractions give the same figures on every computer."""
-    hits, misses = ([float(one**power) for power in range(count + 1)] for one in (chance, 1 - chance))
-    return [[comb(n, k) * hits[k] * misses[n - k] for k in range(n + 1)] for n in range(count + 1)]
+def _tabulate_binomials(max_trials: int, probability: Fraction) -> list[list[float]]:
+    """Tabulate the probability of k successes in n trials, as `table[n][k]`.
+
+    The powers are computed as exact fractions, so that every computer gets the same values.
+    """
+    sizes = range(max_trials + 1)
+    successes = [float(probability**power) for power in sizes]
+    failures = [float((1 - probability) ** power) for power in sizes]
+    return [[comb(n, k) * successes[k] * failures[n - k] for k in range(n + 1)] for n in sizes]
 
 
-def _ballots(cast: Cast) -> Ballots:
-    return {office: choice for _, office, choice in cast}
+def _to_ballots(timed_ballots: Cast) -> Ballots:
+    return {office: choice for _, office, choice in timed_ballots}
 
 
-def _counting(electorate: Electorate, ballots: Ballots) -> Ballots:
+def _keep_entitled(electorate: Electorate, ballots: Ballots) -> Ballots:
     return {office: ballots[office] for office in electorate.entitled if office in ballots}
 
 
-def _ends(electorate: Electorate, ballots: Ballots) -> str:
-    """Only a quorum could be misled by the ballots of offices without a vote."""
-    return outcome_of(electorate, _counting(electorate, ballots) if electorate.rule.present else ballots)
+def _decide(electorate: Electorate, ballots: Ballots) -> str:
+    """Tally the ballots. Those of offices without a vote can distort only a quorum, so only then are they removed."""
+    return outcome_of(electorate, _keep_entitled(electorate, ballots) if electorate.rule.present else ballots)

@@ -1,7 +1,7 @@
-"""Play the trials that advice asks for, round by round, as comparisons.
+"""Run the trials that the advice needs, in rounds of comparisons.
 
-Each round plays what the runs so far leave open: first trials, second chances, further seeds, changed needs. Together
-the rounds are one ordinary comparison, from which the advice follows again without a run.
+Each round runs what the earlier runs leave open: first trials, trials with tuned timers, further seeds, and varied
+needs. Together the rounds form one ordinary comparison, from which the advice can be derived again without a run.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -26,7 +26,10 @@ from ipchain.scenario.needs.trials import comparison_text
 
 @dataclass(frozen=True, slots=True)
 class Advised:
-    """Advice with its runs. `trials` have their further seeds. `made` runs did not come from the cache."""
+    """Advice with the runs behind it.
+
+    `trials` maps each trial to its additional seeds. `made` counts the runs that did not come from the cache.
+    """
 
     advice: Advice
     needs: Needs
@@ -35,9 +38,10 @@ class Advised:
     made: int
 
     def comparison(self) -> Comparison:
-        """All its runs as one comparison."""
+        """Combine all runs into one comparison."""
         scenario = without_secrets(load_text(comparison_text(self.needs, self.trials)), allow_large=True)
-        cells, seeds = [trial.name for trial in self.trials], (self.needs.seed,)
+        cells = [trial.name for trial in self.trials]
+        seeds = (self.needs.seed,)
         return again(scenario, self.runs, cells=cells, seeds=seeds, signatures="ideal", strict=False, ended="completed")
 
 
@@ -49,49 +53,63 @@ def advise(
     fresh: bool = False,
     progress: Callable[[Standing], None] | None = None,
 ) -> Advised:
-    """Find the advice. Blocks. The arguments are those of `compare`; the total of `progress` grows with each round.
+    """Run trials until the advice is complete. This call blocks.
+
+    The arguments are those of `compare`. The total that is reported to `progress` grows with each round.
 
     Raises KeyboardInterrupt, ComputerError, InvariantViolation, and whatever `progress` raises.
     """
     runs: dict[tuple[str, int], FinishedRun] = {}
     trials: dict[Trial, tuple[int, ...]] = {}
-    judge, made, where = Judge(needs, runs), 0, where or WorkerPool()
+    new_run_count = 0
+    pool = where or WorkerPool()
+    judge = Judge(needs, runs)
     adviser = Adviser(judge)
+
     while True:
         try:
-            return Advised(adviser.advice(len(runs)), needs, trials, tuple(runs.values()), made)
+            return Advised(adviser.advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
         except Unplayed:
-            wanted = list(judge.wanted)
+            missing_runs = list(judge.wanted)
             judge.wanted.clear()
-        total = len(runs) + len(wanted)
-        # Forked workers inherit the code that the first run has loaded. For one run, none is worth starting.
-        for seeds, these in _by_seeds(wanted if runs else wanted[:1]):
-            is_one = len(seeds) * len(these) == 1 and where.scheduler is None
-            played = compare(
-                load_text(comparison_text(needs, dict.fromkeys(these, ()))),
+        total = len(runs) + len(missing_runs)
+
+        # Forked workers inherit the code that the first run has loaded. A single run is not worth starting a worker.
+        for seeds, batch in _group_by_seeds(missing_runs if runs else missing_runs[:1]):
+            is_single_run = len(seeds) * len(batch) == 1 and pool.scheduler is None
+            baseline = Standing(len(runs), total, len(runs) - new_run_count, None)
+            comparison = compare(
+                load_text(comparison_text(needs, dict.fromkeys(batch, ()))),
                 seeds=seeds,
-                where=WorkerPool(1) if is_one else where,
+                where=WorkerPool(1) if is_single_run else pool,
                 cache=cache,
                 fresh=fresh,
                 allow_large=True,
-                progress=progress
-                and partial(_tell, progress, these, Standing(len(runs), total, len(runs) - made, None)),
+                progress=partial(_report_progress, progress, batch, baseline) if progress else None,
             )
-            if played.ended == "interrupted":
-                raise KeyboardInterrupt
-            if late := next((run for run in played.runs if not run.is_whole), None):
-                raise ComputerError(f"the trial {late.cell} takes too long on this computer; ask about fewer offices")
-            runs |= {(run.cell, run.seed): run for run in played.runs}
-            made += played.made
-            for trial in these:
+            _check_complete(comparison)
+
+            runs |= {(run.cell, run.seed): run for run in comparison.runs}
+            new_run_count += comparison.made
+            for trial in batch:
                 trials[trial] = (*trials.get(trial, ()), *(seed for seed in seeds if seed != needs.seed))
 
 
+def _check_complete(comparison: Comparison) -> None:
+    if comparison.ended == "interrupted":
+        raise KeyboardInterrupt
+    for run in comparison.runs:
+        if not run.is_whole:
+            raise ComputerError(f"the trial {run.cell} takes too long on this computer; ask about fewer offices")
+
+
 def advice_in(comparison: Comparison) -> Advice | None:
-    """The advice that a comparison gives; None if it names no needs file, or lacks a run that this code asks for."""
+    """Derive the advice from a finished comparison. None if it names no valid needs file, or lacks a required run."""
     scenario = comparison.scenario
-    raw = dict(scenario.beside).get(comparison.comparing.needs)
-    needs = None if raw is None else parse_needs(raw, scenario.name)[0]
+    needs_source = dict(scenario.beside).get(comparison.comparing.needs)
+    if needs_source is None:
+        return None
+    needs = parse_needs(needs_source, scenario.name)[0]
     if needs is None or scenario.overrides or comparison.transport != "simulated":
         return None
     runs = {(run.cell, run.seed): run for run in comparison.runs if run.is_whole}
@@ -101,16 +119,23 @@ def advice_in(comparison: Comparison) -> Advice | None:
         return None
 
 
-def _by_seeds(wanted: Iterable[tuple[Trial, int]]) -> Iterator[tuple[tuple[int, ...], list[Trial]]]:
-    """The trials that need the same seeds."""
-    seeds: dict[Trial, tuple[int, ...]] = {}
-    for trial, seed in wanted:
-        seeds[trial] = (*seeds.get(trial, ()), seed)
-    for these in dict.fromkeys(seeds.values()):
-        yield these, [trial for trial in seeds if seeds[trial] == these]
+def _group_by_seeds(missing_runs: Iterable[tuple[Trial, int]]) -> Iterator[tuple[tuple[int, ...], list[Trial]]]:
+    """Group the trials that need the same seeds."""
+    seeds_by_trial: dict[Trial, tuple[int, ...]] = {}
+    for trial, seed in missing_runs:
+        seeds_by_trial[trial] = (*seeds_by_trial.get(trial, ()), seed)
+    for seeds in dict.fromkeys(seeds_by_trial.values()):
+        yield seeds, [trial for trial in seeds_by_trial if seeds_by_trial[trial] == seeds]
 
 
-def _tell(progress: Callable[[Standing], None], trials: Iterable[Trial], before: Standing, now: Standing) -> None:
-    last = (Candidate(one.model, bool(one.part)).name for one in trials if now.last and one.name == now.last.cell)
-    over, from_shelf = before.over + now.over, before.from_shelf + now.from_shelf
-    progress(Standing(over, before.total, from_shelf, now.last, is_open=True, about=next(last, "")))
+def _report_progress(
+    progress: Callable[[Standing], None], trials: Iterable[Trial], baseline: Standing, current: Standing
+) -> None:
+    """Report the progress of the current comparison, added to the `baseline` of the earlier ones."""
+    last_run = current.last
+    last_trial = next((trial for trial in trials if last_run and trial.name == last_run.cell), None)
+    candidate = Candidate(last_trial.model, bool(last_trial.part)).name if last_trial else ""
+
+    finished_count = baseline.over + current.over
+    cached_count = baseline.from_shelf + current.from_shelf
+    progress(Standing(finished_count, baseline.total, cached_count, last_run, is_open=True, about=candidate))
