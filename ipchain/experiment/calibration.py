@@ -28,7 +28,7 @@ MOST_APART: Final = {"median": Fraction(1, 10), "p95": Fraction(1, 5)}
 
 @dataclass(frozen=True, slots=True)
 class Pair:
-    """One statistic of both runs, in microseconds."""
+    """One latency statistic of the simulated and the live run, in microseconds."""
 
     stat: str
     simulated_us: Micros
@@ -36,14 +36,14 @@ class Pair:
 
     @property
     def off(self) -> Fraction:
-        """Relative error of the simulated figure; negative when it is too low."""
+        """The relative error of the simulated value; negative when it is too low."""
         return Fraction(self.simulated_us - self.live_us, self.live_us) if self.live_us else Fraction(0)
 
     @property
     def is_near(self) -> bool | None:
         """Whether the error is within the limit; None for a statistic without a limit."""
-        most = MOST_APART.get(self.stat)
-        return None if most is None else abs(self.off) <= most
+        max_error = MOST_APART.get(self.stat)
+        return None if max_error is None else abs(self.off) <= max_error
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,56 +64,61 @@ class Fidelity:
 def compare_ledgers(
     scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"], speed: Speed
 ) -> list[Fidelity]:
-    """The same for each ledger of the scenario."""
+    """Run the scenario live and simulated, and compare the latencies on each of its ledgers."""
     live = run(scenario, transport=transport, speed=speed)
-    told = costed(scenario, costs, transport)
+    calibrated = costed(scenario, costs, transport)
     if transport == "mqtt":
-        disk_us = durable_after_us(_ledgers(live)[0].trace) or told.network.disk_us
-        told = replace(told, network=replace(told.network, disk_us=disk_us))
-    found = []
-    for simulated, played in zip(_ledgers(run(told)), _ledgers(live), strict=True):
-        there, here = _figures(simulated), _figures(played)
+        disk_us = durable_after_us(_list_ledgers(live)[0].trace) or calibrated.network.disk_us
+        calibrated = replace(calibrated, network=replace(calibrated.network, disk_us=disk_us))
+
+    fidelities = []
+    for simulated_ledger, live_ledger in zip(_list_ledgers(run(calibrated)), _list_ledgers(live), strict=True):
+        simulated_us = _get_latency_stats(simulated_ledger)
+        live_us = _get_latency_stats(live_ledger)
+        common_stats = [stat for stat in STATS if stat in simulated_us and stat in live_us]
         fidelity = Fidelity(
-            scenario="/".join(filter(None, (scenario.name, played.scenario.ledger))),
-            samples=(_samples(simulated), _samples(played)),
-            pairs=tuple(Pair(stat, there[stat], here[stat]) for stat in STATS if stat in there and stat in here),
-            disk_us=told.network.disk_us,
+            scenario="/".join(filter(None, (scenario.name, live_ledger.scenario.ledger))),
+            samples=(_count_samples(simulated_ledger), _count_samples(live_ledger)),
+            pairs=tuple(Pair(stat, simulated_us[stat], live_us[stat]) for stat in common_stats),
+            disk_us=calibrated.network.disk_us,
             was_late=live.live is not None and live.live.lateness.is_too_much,
         )
-        found.append(fidelity)
-    return found
+        fidelities.append(fidelity)
+    return fidelities
 
 
-def _ledgers(result: Result) -> list[Result]:
+def _list_ledgers(result: Result) -> list[Result]:
     return list(result.parts.values()) or [result]
 
 
 def durable_after_us(trace: Trace) -> Micros | None:
-    """Median time to make a request durable; None without requests.
+    """Measure the median time to make a request durable; None without requests.
 
     It is measured up to the relay message, which an office sends as soon as the request is durable.
     """
-    since: dict[OfficeId, Micros] = {}
-    took: list[Micros] = []
+    requested_at: dict[OfficeId, Micros] = {}
+    durations_us: list[Micros] = []
     for now, event in trace.records:
         if isinstance(event, Requested):
-            since.setdefault(event.office, now)
-        elif isinstance(event, Sent) and event.kind == "Relay" and event.sender in since:
-            took.append(now - since.pop(event.sender))
-    return median_low(took) if took else None
+            requested_at.setdefault(event.office, now)
+        elif isinstance(event, Sent) and event.kind == "Relay" and event.sender in requested_at:
+            durations_us.append(now - requested_at.pop(event.sender))
+    return median_low(durations_us) if durations_us else None
 
 
 def costed(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"]) -> Scenario:
-    """The scenario with this computer's costs in place of its own. In-process runs keep its disk latency."""
+    """Replace the scenario's costs with this computer's. In-process runs keep the scenario's disk latency."""
     disk_us = costs.disk_us if transport == "mqtt" else scenario.network.disk_us
     network = replace(scenario.network, disk_us=disk_us, handling_us=costs.handling_us(transport))
     return replace(scenario, network=network, costs=None)
 
 
-def _figures(result: Result) -> dict[str, Micros]:
-    found = next((one for one in result.measurements if one.name == METRIC), None)
-    return {} if found is None else {name: round(value) for name, value in found.stats.items()}
+def _get_latency_stats(result: Result) -> dict[str, Micros]:
+    for measurement in result.measurements:
+        if measurement.name == METRIC:
+            return {stat: round(value) for stat, value in measurement.stats.items()}
+    return {}
 
 
-def _samples(result: Result) -> int:
-    return next((one.samples for one in result.measurements if one.name == METRIC), 0)
+def _count_samples(result: Result) -> int:
+    return next((measurement.samples for measurement in result.measurements if measurement.name == METRIC), 0)

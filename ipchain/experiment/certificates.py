@@ -1,7 +1,7 @@
-"""Plays a scenario with Ed25519 signatures, and takes certificates out of it.
+"""Run a scenario with Ed25519 signatures, and export its certificates together with the keys that verify them.
 
-The keys are those at the end of the run. So a certificate whose signer has since left, or changed its key, is no longer
-confirmed, as with the step `verify`.
+The keys are those at the end of the run. A certificate whose signer has since left or changed its key therefore no
+longer verifies, as with the step `verify`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -26,7 +26,10 @@ from ipchain.trace import CertificateIssued, Event, RunEnded
 
 
 class Taken(NamedTuple):
-    """A certificate, the step or right after which it is named, its ledger if there are several, and its keys."""
+    """A certificate with the keys that verify it.
+
+    `name` is the step or right after which it is named. `ledger` is empty unless the scenario has several.
+    """
 
     name: str
     ledger: str
@@ -35,74 +38,100 @@ class Taken(NamedTuple):
 
 
 def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods: str = "") -> list[Taken]:
-    """What the `certify` steps issued; with a `right`, a certificate at the end of the run. Raises UsageError."""
+    """Run the scenario, and export the certificates that its `certify` steps issued. Raises UsageError.
+
+    With a `right`, export a certificate for that right at the end of the run instead.
+    """
     if scenario.compare is not None:
         raise UsageError(f"'{scenario.name}' compares several cells; a certificate comes from one run")
     if not right and not any(isinstance(step.act, Certify) for step in scenario.steps):
-        raise UsageError(f"'{scenario.name}' has no step 'certify'; name a right{_rights_of(scenario)}")
-    played = with_chaos(scenario)
-    prepare(played.plugins)
-    whole, each = worlds_for(
-        "simulated", played, watchers=lambda *_: (), signatures="ed25519", keep_messages=False, speed="max"
+        raise UsageError(f"'{scenario.name}' has no step 'certify'; name a right{_format_rights_hint(scenario)}")
+
+    resolved_scenario = with_chaos(scenario)
+    prepare(resolved_scenario.plugins)
+    simulation, ledger_worlds = worlds_for(
+        "simulated", resolved_scenario, watchers=lambda *_: (), signatures="ed25519", keep_messages=False, speed="max"
     )
-    worlds = cast("Mapping[str, SimulatedWorld]", each)
+    worlds = cast("Mapping[str, SimulatedWorld]", ledger_worlds)
     files: list[tuple[str, str, CertificateFile]] = []
-    for world in () if right else worlds.values():
-        world.listen({CertificateIssued: (partial(_keep, files, world),)})
-    with ending_children(played.plugins):
-        whole.run()
-    if whole.trace.compact[-1][1] != RunEnded("completed"):
+    if not right:
+        for world in worlds.values():
+            world.listen({CertificateIssued: (partial(_keep, files, world),)})
+
+    with ending_children(resolved_scenario.plugins):
+        simulation.run()
+    _, last_event = simulation.trace.compact[-1]
+    if last_event != RunEnded("completed"):
         raise UsageError(f"the run of '{scenario.name}' was stopped before its end")
-    for ledger, world in worlds.items() if right else ():
-        files += ((right, ledger, file) for file in _at_end(world, RightId(right), office, goods))
+
+    if right:
+        for ledger, world in worlds.items():
+            files += ((right, ledger, file) for file in _certify_at_end(world, RightId(right), office, goods))
     if not files and right:
-        what = f"goods '{truncate(goods)}' under " if goods else ""
-        who = f"{truncate(office)} is no running member with" if office else "no running member has"
-        raise UsageError(f"at the end of the run, {who} {what}a right '{truncate(right)}'{_rights_of(scenario)}")
+        goods_text = f"goods '{truncate(goods)}' under " if goods else ""
+        subject = f"{truncate(office)} is no running member with" if office else "no running member has"
+        hint = _format_rights_hint(scenario)
+        raise UsageError(f"at the end of the run, {subject} {goods_text}a right '{truncate(right)}'{hint}")
     if not files:
         raise UsageError(f"no step of '{scenario.name}' got its certificate; 'ipchain run' says why")
-    keys = {ledger: keys_known_to(_furthest(worlds[ledger]), worlds[ledger].scenario) for _, ledger, _ in files}
+
+    keys = {
+        ledger: keys_known_to(_find_most_advanced_office(worlds[ledger]), worlds[ledger].scenario)
+        for _, ledger, _ in files
+    }
     return [Taken(name, ledger, file, keys[ledger]) for name, ledger, file in files]
 
 
-def _rights_of(scenario: Scenario) -> str:
+def _format_rights_hint(scenario: Scenario) -> str:
     rights = list(dict.fromkeys(step.right for step in scenario.steps if step.right))
     return f"; its steps name {', '.join(rights[:10])}" if rights else ""
 
 
 def _keep(files: list[tuple[str, str, CertificateFile]], world: SimulatedWorld, now: Micros, event: Event) -> None:
     assert isinstance(event, CertificateIssued)
-    certificate, on = world.driver.certificates[event.step], world.driver.calendar.legal_date(now)
-    file = world.copies()[event.office].extract(
-        simulated_network(world.scenario), certificate, RightId(event.right), on
-    )
+    certificate = world.driver.certificates[event.step]
+    legal_date = world.driver.calendar.legal_date(now)
+    issuer = world.copies()[event.office]
+    file = issuer.extract(simulated_network(world.scenario), certificate, RightId(event.right), legal_date)
     if file is not None:
         files.append((event.step, world.scenario.ledger, file))
 
 
-def _at_end(world: SimulatedWorld, right: RightId, office: str, goods: str) -> Iterator[CertificateFile]:
-    """One certificate, if a member can issue it. The office of origin is asked first, and all validators vouch."""
+def _certify_at_end(world: SimulatedWorld, right: RightId, office: str, goods: str) -> Iterator[CertificateFile]:
+    """Yield one certificate for the right, if a member can issue it. Every validator is asked to vouch for it.
+
+    Unless `office` names the issuer, the office of origin is asked first.
+    """
     if not world.copies():
         return
-    on, furthest = world.driver.calendar.legal_date(world.scenario.duration_us), _furthest(world)
-    validators = {code: copy for code, copy in world.copies().items() if code in furthest.roster.newest}
-    others = furthest.state.council.constitution.other_members
-    members = validators | {code: copy for code, copy in world.copies().items() if code in others}
-    view = furthest.view(right, on)
-    for code in [OfficeId(office)] if office else [*([view.origin] if view else ()), *members]:
-        certificate = members[code].certify(right, on, goods) if code in members else None
+    legal_date = world.driver.calendar.legal_date(world.scenario.duration_us)
+    most_advanced = _find_most_advanced_office(world)
+    validators = {code: copy for code, copy in world.copies().items() if code in most_advanced.roster.newest}
+    other_members = most_advanced.state.council.constitution.other_members
+    members = validators | {code: copy for code, copy in world.copies().items() if code in other_members}
+
+    view = most_advanced.view(right, legal_date)
+    if office:
+        issuers = [OfficeId(office)]
+    elif view:
+        issuers = [view.origin, *members]
+    else:
+        issuers = list(members)
+
+    for issuer in issuers:
+        certificate = members[issuer].certify(right, legal_date, goods) if issuer in members else None
         if certificate is None:
             continue
-        for other, copy in validators.items():
+        for validator, copy in validators.items():
             voucher = copy.vouch(certificate.header.height, certificate.header.digest, certificate.index)
             if isinstance(voucher, bytes):
-                certificate = certificate.with_voucher(other, voucher)
-        if file := members[code].extract(simulated_network(world.scenario), certificate, right, on):
+                certificate = certificate.with_voucher(validator, voucher)
+        if file := members[issuer].extract(simulated_network(world.scenario), certificate, right, legal_date):
             yield file
             return
 
 
-def _furthest(world: SimulatedWorld) -> Office:
+def _find_most_advanced_office(world: SimulatedWorld) -> Office:
     copies = world.copies().values()
     if not copies:
         raise UsageError("no office is up at the end of the run, so none can name the consortium's keys")

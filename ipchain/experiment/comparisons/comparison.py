@@ -1,4 +1,4 @@
-"""Run every cell of a comparison with the same seeds.
+"""Run every cell of a comparison with the same seeds. A cell is one combination of the scenario's variants.
 
 Runs are ordered by seed: seed 1 in every cell, then seed 2. A comparison that stops early therefore still has paired
 samples.
@@ -47,10 +47,9 @@ Ended = Literal["completed", "interrupted", "budget", "failed"]
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """Progress of a comparison: finished runs, all runs, and runs taken from the cache (`from_shelf`).
+    """The progress of a comparison: `over` of `total` runs are finished, and `from_shelf` came from the cache.
 
-    If it `is_open`, more runs than `total` may follow. Advice names the candidate that the last run was
-    `about`.
+    If `is_open` is set, more runs than `total` may follow. During advice, `about` names the candidate of the last run.
     """
 
     over: int
@@ -95,34 +94,34 @@ class Comparison:
 
     @property
     def left_over(self) -> int:
-        """How many runs were never made."""
+        """The number of planned runs that were not performed."""
         return sum(len(self.seeds_of(cell)) for cell in self.cells) - len(self.runs)
 
     def seeds_of(self, cell: str) -> tuple[int, ...]:
-        """The seeds of every cell, then the further ones of this cell."""
+        """List the seeds common to all cells, followed by this cell's additional seeds."""
         return self.comparing.seeds_of(cell, self.seeds)
 
     def verdict_of(self, cell: str) -> VerdictWord:
-        """The verdict over everything that must hold in a cell; a cell that was never played is not tested."""
-        word = word_of_cell(self.checks, cell)
-        return "not-tested" if word == "nothing-to-judge" and not self.runs_of(cell) else word
+        """Return the verdict on everything that must hold in a cell. A cell without runs is not tested."""
+        verdict = word_of_cell(self.checks, cell)
+        return "not-tested" if verdict == "nothing-to-judge" and not self.runs_of(cell) else verdict
 
     def runs_of(self, cell: str) -> tuple[FinishedRun, ...]:
-        """The runs of a cell, in the order of their seeds."""
+        """List the runs of a cell, in the order of their seeds."""
         return tuple(run for run in self.runs if run.cell == cell)
 
     def word_of(self, run: FinishedRun) -> Word:
-        """The verdict of one run over everything that must hold in every run."""
+        """Return the verdict of one run on everything that must hold in every run."""
         return word_of_run(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
 
     def broken_in(self, run: FinishedRun) -> tuple[Finding, ...]:
-        """The checks that must hold in every run and fail in this one."""
-        needed = needed_in(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
-        return tuple(one for one in needed if one.word == "does-not-hold")
+        """List the checks that must hold in every run and fail in this one."""
+        required_findings = needed_in(run, asked_of(self.cells[run.cell], strict=self.strict), strict=self.strict)
+        return tuple(finding for finding in required_findings if finding.word == "does-not-hold")
 
     def __repr__(self) -> str:
-        made = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self.runs)} runs"
-        return f"Comparison({self.scenario.name}, {made}: {self.verdict}, {self.ended})"
+        size = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self.runs)} runs"
+        return f"Comparison({self.scenario.name}, {size}: {self.verdict}, {self.ended})"
 
 
 def compare(
@@ -143,63 +142,71 @@ def compare(
     progress: Callable[[Standing], None] | None = None,
     reader: Reader | None = None,
 ) -> Comparison:
-    """Run every cell with every seed and judge the results. Blocks.
+    """Run every cell with every seed and judge the results. This call blocks.
 
     `cells` and `seeds` replace the file's. Finished runs are stored in `cache`, and reused unless `fresh`. No run
     starts after `budget_us` of real time; None means the file's budget. Ctrl-C returns the results so far. Live runs
-    delay each other, so they are sequential unless `where` says otherwise. `reader` puts the file's questions to each
-    run.
+    delay each other, so they are sequential unless the worker pool `where` says otherwise. `reader` answers the file's
+    questions for each run.
 
     Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
-    comparing = scenario.compare
-    if comparing is None:
+    plan = scenario.compare
+    if plan is None:
         raise UsageError(f"'{scenario.name}' compares nothing: it has no 'compare'")
     scenario = without_secrets(scenario, allow_large=allow_large)
-    chosen = _chosen(scenario, comparing, cells, allow_large=allow_large)
-    for cell in chosen.values() if (signatures, transport) != ("ideal", "simulated") else ():
-        refuse_signature_sizes(cell)
-    played = tuple(comparing.seeds if seeds is None else dict.fromkeys(seeds))
-    kept = RunCache(None) if cache is None else cache
-    asked = {name: asked_of(cell, strict=strict) for name, cell in chosen.items()}
-    work = _Work(asked, strict=strict, fail_fast=fail_fast, cache=kept, fresh=fresh, progress=progress)
-    text = text_of(scenario, allow_large=allow_large)
-    data = {name: data_of(cell) for name, cell in chosen.items()}
-    pairs = [(name, seed) for seed in played for name in chosen]
-    pairs += [(name, seed) for name in chosen for seed in comparing.seeds_of(name, played)[len(played) :]]
+    selected_cells = _load_selected_cells(scenario, plan, cells, allow_large=allow_large)
+    if (signatures, transport) != ("ideal", "simulated"):
+        for cell in selected_cells.values():
+            refuse_signature_sizes(cell)
+
+    common_seeds = tuple(plan.seeds if seeds is None else dict.fromkeys(seeds))
+    if cache is None:
+        cache = RunCache(None)
+    expectations = {name: asked_of(cell, strict=strict) for name, cell in selected_cells.items()}
+    collector = _RunCollector(
+        expectations, strict=strict, fail_fast=fail_fast, cache=cache, fresh=fresh, progress=progress
+    )
+
+    scenario_text = text_of(scenario, allow_large=allow_large)
+    data_digests = {name: data_of(cell) for name, cell in selected_cells.items()}
+    planned_runs = [(name, seed) for seed in common_seeds for name in selected_cells]
+    for name in selected_cells:
+        additional_seeds = plan.seeds_of(name, common_seeds)[len(common_seeds) :]
+        planned_runs += [(name, seed) for seed in additional_seeds]
     tasks = [
         Task(
-            text,
-            chosen[name].cell,
-            seed,
-            signatures,
-            comparing.figures,
-            comparing.warm_up_us is None,
-            code_sha256(),
-            data[name],
-            transport,
-            speed,
-            reader if questions_in(chosen[name]) else None,
+            text=scenario_text,
+            choice=selected_cells[name].cell,
+            seed=seed,
+            signatures=signatures,
+            figures=plan.figures,
+            find_warm_up=plan.warm_up_us is None,
+            program=code_sha256(),
+            data=data_digests[name],
+            transport=transport,
+            speed=speed,
+            reader=reader if questions_in(selected_cells[name]) else None,
         )
-        for name, seed in pairs
+        for name, seed in planned_runs
     ]
-    budget_us = comparing.wall_time_us if budget_us is None else budget_us
-    ended = work.do(
-        tasks,
-        where or WorkerPool(None if transport == "simulated" else 1),
-        StartGate(None if budget_us is None else monotonic_ns() + 1000 * budget_us),
-    )
-    return _put_together(
+
+    if budget_us is None:
+        budget_us = plan.wall_time_us
+    deadline_ns = None if budget_us is None else monotonic_ns() + 1000 * budget_us
+    pool = where or WorkerPool(None if transport == "simulated" else 1)
+    ended = collector.run_tasks(tasks, pool, StartGate(deadline_ns))
+    return _assemble_comparison(
         scenario,
-        chosen,
-        played,
-        work.runs,
+        selected_cells,
+        common_seeds,
+        collector.runs,
         signatures,
         transport,
         ended,
         strict=strict,
-        made=work.made,
-        damaged=kept.damaged,
+        new_run_count=collector.made,
+        damaged=cache.damaged,
     )
 
 
@@ -215,19 +222,21 @@ def again(
     transport: Transport = "simulated",
 ) -> Comparison:
     """Rebuild and judge a comparison from stored runs. `cells` are names."""
-    comparing = scenario.compare
-    invariant(comparing is not None, "comparison.compares", scenario=scenario.name)
-    assert comparing is not None
-    choices = [cell.choice for cell in comparing.cells if cell.name in cells]
-    chosen = _chosen(scenario, comparing, choices, allow_large=True)
-    planned = {name: set(comparing.seeds_of(name, seeds)) for name in chosen}
-    of_these = [run for run in runs if run.seed in planned.get(run.cell, ())]
-    return _put_together(scenario, chosen, tuple(seeds), of_these, signatures, transport, ended, strict=strict)
+    plan = scenario.compare
+    invariant(plan is not None, "comparison.compares", scenario=scenario.name)
+    assert plan is not None
+    choices = [cell.choice for cell in plan.cells if cell.name in cells]
+    selected_cells = _load_selected_cells(scenario, plan, choices, allow_large=True)
+    planned_seeds = {name: set(plan.seeds_of(name, seeds)) for name in selected_cells}
+    planned_runs = [run for run in runs if run.seed in planned_seeds.get(run.cell, ())]
+    return _assemble_comparison(
+        scenario, selected_cells, tuple(seeds), planned_runs, signatures, transport, ended, strict=strict
+    )
 
 
-def _put_together(
+def _assemble_comparison(
     scenario: Scenario,
-    chosen: Mapping[str, Scenario],
+    cells: Mapping[str, Scenario],
     seeds: tuple[int, ...],
     runs: Iterable[FinishedRun],
     signatures: Signatures,
@@ -235,49 +244,52 @@ def _put_together(
     ended: Ended,
     *,
     strict: bool,
-    made: int = 0,
+    new_run_count: int = 0,
     damaged: tuple[DamagedRecord, ...] = (),
 ) -> Comparison:
-    comparing = scenario.compare
-    assert comparing is not None
-    planned = {name: comparing.seeds_of(name, seeds) for name in chosen}
-    places = {pair: place for place, pair in enumerate((name, seed) for name in chosen for seed in planned[name])}
-    in_order = tuple(sorted(runs, key=lambda run: places[run.cell, run.seed]))
-    order = [one.id for one in every_expectation(chosen.values())]
-    asked = {name: asked_of(cell, strict=strict) for name, cell in chosen.items()}
+    plan = scenario.compare
+    assert plan is not None
+    planned_seeds = {name: plan.seeds_of(name, seeds) for name in cells}
+    planned_runs = [(name, seed) for name in cells for seed in planned_seeds[name]]
+    positions = {cell_and_seed: index for index, cell_and_seed in enumerate(planned_runs)}
+    sorted_runs = tuple(sorted(runs, key=lambda run: positions[run.cell, run.seed]))
+
+    check_order = [expectation.id for expectation in every_expectation(cells.values())]
+    expectations = {name: asked_of(cell, strict=strict) for name, cell in cells.items()}
     return Comparison(
         scenario=scenario,
-        comparing=comparing,
-        cells=MappingProxyType(dict(chosen)),
+        comparing=plan,
+        cells=MappingProxyType(dict(cells)),
         seeds=seeds,
-        baseline=comparing.baseline.name if comparing.baseline.name in chosen else next(iter(chosen)),
+        baseline=plan.baseline.name if plan.baseline.name in cells else next(iter(cells)),
         signatures=signatures,
         transport=transport,
         strict=strict,
-        runs=in_order,
-        checks=checks_of(asked, seeds, in_order, order, strict=strict, own_seeds=planned),
+        runs=sorted_runs,
+        checks=checks_of(expectations, seeds, sorted_runs, check_order, strict=strict, own_seeds=planned_seeds),
         ended=ended,
-        made=made,
+        made=new_run_count,
         damaged=damaged,
     )
 
 
-def _chosen(
-    scenario: Scenario, comparing: ComparisonPlan, cells: Sequence[CellCoordinates] | None, *, allow_large: bool
+def _load_selected_cells(
+    scenario: Scenario, plan: ComparisonPlan, cells: Sequence[CellCoordinates] | None, *, allow_large: bool
 ) -> dict[str, Scenario]:
-    every = cells_of(scenario, allow_large=allow_large)
-    wanted = [cell.choice for cell in comparing.cells] if cells is None else list(cells)
-    invariant(set(wanted) <= {cell.cell for cell in every}, "comparison.cells-are-its-own", cells=wanted)
-    names = {cell.choice: cell.name for cell in comparing.cells}
-    return {names[cell.cell]: cell for cell in every if cell.cell in wanted}
+    """Load the scenarios of these cells, by name. None selects all cells of the plan."""
+    all_cells = cells_of(scenario, allow_large=allow_large)
+    selection = [cell.choice for cell in plan.cells] if cells is None else list(cells)
+    invariant(set(selection) <= {cell.cell for cell in all_cells}, "comparison.cells-are-its-own", cells=selection)
+    names = {cell.choice: cell.name for cell in plan.cells}
+    return {names[cell.cell]: cell for cell in all_cells if cell.cell in selection}
 
 
-class _Work:
-    """Collects finished runs."""
+class _RunCollector:
+    """Collects the runs of a comparison, from the cache or from workers. `made` counts those from workers."""
 
     def __init__(
         self,
-        asked: Mapping[str, Sequence[Asked]],
+        expectations: Mapping[str, Sequence[Asked]],
         *,
         strict: bool,
         fail_fast: bool,
@@ -287,7 +299,7 @@ class _Work:
     ) -> None:
         self.runs: list[FinishedRun] = []
         self.made = 0
-        self._asked = asked
+        self._expectations = expectations
         self._strict = strict
         self._fail_fast = fail_fast
         self._cache = cache
@@ -295,49 +307,52 @@ class _Work:
         self._progress = progress
         self._total = 0
 
-    def do(self, tasks: Iterable[Task], where: WorkerPool, gate: StartGate) -> Ended:
-        """Take cached runs and play the rest. Each new run is cached at once."""
+    def run_tasks(self, tasks: Iterable[Task], pool: WorkerPool, gate: StartGate) -> Ended:
+        """Take the cached runs and perform the rest. Each new run is cached at once."""
         tasks = list(tasks)
         self._total = len(tasks)
-        to_do: list[Task] = []
+        uncached_tasks: list[Task] = []
         for task in tasks:
             run = None if self._fresh else self._cache.get(task.key)
             if run is None:
-                to_do.append(task)
+                uncached_tasks.append(task)
             else:
-                self._take(run)
-        if self._fail_fast and any(map(self._fails, self.runs)):
+                self._add_run(run)
+        if self._fail_fast and any(map(self._has_failed, self.runs)):
             gate.close()
-        found = answers(to_do, where, gate)
+
+        results = answers(uncached_tasks, pool, gate)
         try:
-            for task, run in found:
+            for task, run in results:
                 if run.ended == "interrupted":
                     return "interrupted"
-                self._keep(task, run)
-                if self._fail_fast and self._fails(run):
+                self._add_new_run(task, run)
+                if self._fail_fast and self._has_failed(run):
                     gate.close()
         except KeyboardInterrupt:
             return "interrupted"
         finally:
-            found.close()
+            results.close()
+
         if len(self.runs) == self._total:
             return "completed"
         return "budget" if gate.is_late else "failed"
 
-    def _keep(self, task: Task, run: FinishedRun) -> None:
-        before = self._cache.get(task.key)
-        if before is not None and before.is_whole and run.is_whole and before.trace_sha256 != run.trace_sha256:
-            raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
-        # A run that exceeded its time budget is not cached: it may finish next time.
-        if run.is_whole and before is None:
-            self._cache.put(task.key, run)
+    def _add_new_run(self, task: Task, run: FinishedRun) -> None:
+        cached_run = self._cache.get(task.key)
+        # A run that exceeded its time budget is neither cached nor compared: it may finish next time.
+        if run.is_whole:
+            if cached_run is None:
+                self._cache.put(task.key, run)
+            elif cached_run.is_whole and cached_run.trace_sha256 != run.trace_sha256:
+                raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
         self.made += 1
-        self._take(run)
+        self._add_run(run)
 
-    def _take(self, run: FinishedRun) -> None:
+    def _add_run(self, run: FinishedRun) -> None:
         self.runs.append(run)
         if self._progress is not None:
             self._progress(Standing(len(self.runs), self._total, len(self.runs) - self.made, run))
 
-    def _fails(self, run: FinishedRun) -> bool:
-        return word_of_run(run, self._asked[run.cell], strict=self._strict) == "does-not-hold"
+    def _has_failed(self, run: FinishedRun) -> bool:
+        return word_of_run(run, self._expectations[run.cell], strict=self._strict) == "does-not-hold"

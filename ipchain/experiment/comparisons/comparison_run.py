@@ -46,12 +46,16 @@ from ipchain.version import code_sha256
 KNOWN_CELLS: Final = 64
 
 Reader = Callable[[RunFacts, Question], Replied]
-"""Puts a question to a run. Readers lie a layer above, so the caller names one; it reaches a worker by that name."""
+"""Answers a question about a run. Readers live in a higher layer, so the caller passes one; it is pickled by name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    """One planned run. `program` and `data` are digests that the worker must match. No `reader`: nothing is asked."""
+    """One planned run.
+
+    `program` and `data` are digests of the code and of the resolved scenario, which the worker must match. `figures`
+    are the requested metrics. Without a `reader`, no questions are answered.
+    """
 
     text: ScenarioText
     choice: CellCoordinates
@@ -72,7 +76,7 @@ class Task:
 
     @property
     def key(self) -> str:
-        """The cache key: a digest of all inputs of the run and of the requested figures."""
+        """The cache key: a digest of all inputs of the run and of the requested metrics."""
         text = self.text
         return key_of(
             scenario=hashlib.sha256(text.source).hexdigest(),
@@ -94,11 +98,13 @@ class Task:
 
 @gc_afterwards()
 def do(task: Task, progress: Callable[[Progress], None] | None = None) -> FinishedRun:
-    """Play the run of this task. Raises ComputerError where this is another program, or has other data."""
-    scenario, data = _cell(task.text, task.choice)
-    if code_sha256() != task.program or data != task.data:
-        what = "data of offices and networks" if code_sha256() == task.program else "ipchain"
-        raise ComputerError(f"a worker has another version of {what} than this one; install the same on every machine")
+    """Perform the run of a task. Raise ComputerError if this process has other code or data than the caller."""
+    scenario, data_digest = _load_cell(task.text, task.choice)
+    if code_sha256() != task.program or data_digest != task.data:
+        component = "data of offices and networks" if code_sha256() == task.program else "ipchain"
+        raise ComputerError(
+            f"a worker has another version of {component} than this one; install the same on every machine"
+        )
     result = run(
         replace(scenario, seed=task.seed),
         signatures=task.signatures,
@@ -109,23 +115,28 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         compared=[figure.metric for figure in task.figures],
     )
     collect_if_grown()  # the checkers, and the offices of several ledgers, are done
-    finished = kept(result, task)
+    record = kept(result, task)
     result.trace.compact.clear()  # the offices still refer to it, so the collector would scan every event
-    return finished
+    return record
 
 
 def kept(result: Result, task: Task) -> FinishedRun:
-    """The record of a run. A live run that fell behind real time has no figures."""
-    settlings = (settling_of(one.scenario, one.trace, one.folds) for one in result.parts.values() or (result,))
-    settling = NOTHING_TO_SETTLE
+    """Build the record that a comparison keeps of a run. A live run that fell behind real time has no metrics."""
     if task.find_warm_up:
-        settling = max(settlings, key=lambda one: (not one.settled, one.warm_up_us))
-    warm_up_us = settling.warm_up_us if task.find_warm_up else result.scenario.warm_up_us
+        parts = result.parts.values() or (result,)
+        settlings = (settling_of(part.scenario, part.trace, part.folds) for part in parts)
+        settling = max(settlings, key=lambda candidate: (not candidate.settled, candidate.warm_up_us))
+        warm_up_us = settling.warm_up_us
+    else:
+        settling = NOTHING_TO_SETTLE
+        warm_up_us = result.scenario.warm_up_us
+
     was_late = result.live is not None and result.live.lateness.is_too_much
     requested = interop_metrics.find_requested(result.scenario, (figure.metric for figure in task.figures))
     skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
-    facts = RunFacts(result if was_late else _measured(result, warm_up_us, skipped))
-    figures = {} if was_late else _figures(facts.result, task.figures, warm_up_us)
+    facts = RunFacts(result if was_late else _add_measurements(result, warm_up_us, skipped))
+    metrics = {} if was_late else _collect_metrics(facts.result, task.figures, warm_up_us)
+
     ledgers = facts.parts.values() or (facts,)
     record = FinishedRun(
         cell=task.cell,
@@ -133,15 +144,16 @@ def kept(result: Result, task: Task) -> FinishedRun:
         ended=result.ended,
         ended_at_us=result.ended_at_us,
         trace_sha256=result.digest,
-        findings=tuple(_finding(verdict) for verdict in result.verdicts),
-        figures={name: str(value) for name, value in figures.items()},
+        findings=tuple(_to_finding(verdict) for verdict in result.verdicts),
+        figures={name: str(value) for name, value in metrics.items()},
         warm_up_us=warm_up_us,
         settled=settling.settled,
         stalled=any(map(_has_stalled, ledgers)),
-        overload=next(filter(None, map(_overload, ledgers)), None),
+        overload=next(filter(None, map(_find_overload, ledgers)), None),
     )
     if task.reader is None:
         return record
+
     replies = []
     for question in questions_in(result.scenario):
         reply = task.reader(facts, question)
@@ -152,46 +164,52 @@ def kept(result: Result, task: Task) -> FinishedRun:
 
 
 def questions_in(cell: Scenario) -> tuple[Question, ...]:
-    """Those under `ask`, or that of `answers`. None is guessed: a comparison without them is about its figures."""
-    return questions_of(cell) if cell.ask or any(one.answers for one in cell.expect) else ()
+    """List the questions under `ask`, or the one that an expectation `answers`.
+
+    No question is inferred: a comparison without questions is about its metrics.
+    """
+    if cell.ask or any(expectation.answers for expectation in cell.expect):
+        return questions_of(cell)
+    return ()
 
 
-def _measured(result: Result, warm_up_us: Micros, skipped: Collection[str]) -> Result:
-    """With its measurements after this warm-up, so that an answer has the same figure as the tables."""
-    scenario, records = replace(result.scenario, warm_up_us=warm_up_us), result.trace.compact
+def _add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[str]) -> Result:
+    """Add the measurements taken after this warm-up, so that answers show the same values as the tables."""
+    scenario = replace(result.scenario, warm_up_us=warm_up_us)
+    records = result.trace.compact
     folds = metered(result.folds, result.trace)
     if result.parts:
-        found = measure_links(scenario, records)
+        measurements = measure_links(scenario, records)
     else:
-        found = measure(scenario, records, folds, in_detail=False, skipped=skipped)
-    parts = {name: _measured(part, warm_up_us, skipped) for name, part in result.parts.items()}
-    return replace(result, scenario=scenario, measurements=tuple(found), parts=parts)
+        measurements = measure(scenario, records, folds, in_detail=False, skipped=skipped)
+    parts = {name: _add_measurements(part, warm_up_us, skipped) for name, part in result.parts.items()}
+    return replace(result, scenario=scenario, measurements=tuple(measurements), parts=parts)
 
 
-def _overload(run: RunFacts) -> Overload | None:
-    return overload_of(run, run.result.folds.filled(Requests, run.trace.compact))
+def _find_overload(facts: RunFacts) -> Overload | None:
+    return overload_of(facts, facts.result.folds.filled(Requests, facts.trace.compact))
 
 
-def _has_stalled(run: RunFacts) -> bool:
-    """The trace need not be read again if all offices are honest and every request was executed."""
-    if not run.liars and all(one.outcome for one in run.result.folds.filled(Requests, run.trace.compact)):
+def _has_stalled(facts: RunFacts) -> bool:
+    """Return whether a ledger stalled. The trace is not read again if all are honest and every request was executed."""
+    if not facts.liars and all(request.outcome for request in facts.result.folds.filled(Requests, facts.trace.compact)):
         return False
-    return has_stalled(run)
+    return has_stalled(facts)
 
 
 def data_of(scenario: Scenario) -> str:
-    """The digest of a cell's scenario, including defaults and office data."""
+    """Compute the digest of a cell's scenario, including defaults and office data."""
     return hashlib.sha256(dump_resolved_yaml(scenario).encode()).hexdigest()
 
 
 @lru_cache(maxsize=KNOWN_CELLS)
-def _cell(text: ScenarioText, choice: CellCoordinates) -> tuple[Scenario, str]:
-    """The scenario of a cell and the digest of its data; read once in each process."""
+def _load_cell(text: ScenarioText, choice: CellCoordinates) -> tuple[Scenario, str]:
+    """Load the scenario of a cell, with its digest. It is cached in each process."""
     scenario = cell_of(text, choice)
     return scenario, data_of(scenario)
 
 
-def _finding(verdict: Verdict) -> Finding:
+def _to_finding(verdict: Verdict) -> Finding:
     return Finding(
         id=verdict.id,
         word=cast("Word", verdict.finding.name.lower().replace("_", "-")),
@@ -205,46 +223,62 @@ def _finding(verdict: Verdict) -> Finding:
     )
 
 
-def _by_office(result: Result, warm_up_us: Micros) -> dict[str, Fraction]:
-    """What a forecast needs of each office, named like `storage_per_year.MT`."""
-    end, found = result.ended_at_us, {}
+def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, Fraction]:
+    """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
+    end_us = result.ended_at_us
+    values = {}
     for name in ("throughput", *PER_YEAR.values()):
         metric = gauge(name, result.folds)
         for office in result.scenario.offices:
-            value, _ = metric.figure("mean", ((warm_up_us, end + 1),), end=end, office=office.code)
+            value, _ = metric.figure("mean", ((warm_up_us, end_us + 1),), end=end_us, office=office.code)
             if value is not None:
-                found[f"{name}.{office.code}"] = value
-    return found
+                values[f"{name}.{office.code}"] = value
+    return values
 
 
-def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, Fraction]:
-    """Every figure of the tables, and those asked for besides, where the run had samples for them.
+def _collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, Fraction]:
+    """Collect the metrics of the standard tables and the requested ones, where the run has samples for them.
 
-    Of several ledgers, a figure of single ledgers is that of the one that fares worst.
+    With several ledgers, a metric of a single ledger takes the worst value among them.
     """
-    scenario, records, measurements = result.scenario, result.trace.compact, result.measurements
-    found = {f"{one.name}.{stat}": value for one in measurements for stat, value in one.stats.items()}
-    for one in measurements:
-        if ANY_METRIC[one.name].by_kind:
-            found |= {f"{one.name}.{kind}": value for kind, value in one.detail.items() if kind.isidentifier()}
-    if not result.parts and any(figure.metric in PER_YEAR.values() for figure in asked):
-        found |= _by_office(result, warm_up_us)
-    of_ledgers = [_figures(part, asked, warm_up_us) for part in result.parts.values()]
-    for name in {name for figures in of_ledgers for name in figures}:
-        worst = min if ANY_METRIC[name.partition(".")[0]].more_is_better else max
-        found[name] = worst(figures[name] for figures in of_ledgers if name in figures)
-    if not scenario.whole.ledgers:  # one shared ledger has no window
-        found |= {figure.name: Fraction(0) for figure in asked if figure.metric in WINDOW_RULES}
-    for figure in asked:
-        own = {*OF_PACKETS, *WINDOW_RULES} if result.parts else METRICS
-        if figure.metric not in own or figure.stat in ANY_METRIC[figure.metric].stats:
+    measurements = result.measurements
+    values = {
+        f"{measurement.name}.{stat}": value for measurement in measurements for stat, value in measurement.stats.items()
+    }
+    for measurement in measurements:
+        if ANY_METRIC[measurement.name].by_kind:
+            details = measurement.detail.items()
+            values |= {f"{measurement.name}.{kind}": value for kind, value in details if kind.isidentifier()}
+    if not result.parts and any(figure.metric in PER_YEAR.values() for figure in requested):
+        values |= _measure_offices(result, warm_up_us)
+
+    values_by_ledger = [_collect_metrics(part, requested, warm_up_us) for part in result.parts.values()]
+    for name in {name for ledger_values in values_by_ledger for name in ledger_values}:
+        pick_worst = min if ANY_METRIC[name.partition(".")[0]].more_is_better else max
+        values[name] = pick_worst(ledger_values[name] for ledger_values in values_by_ledger if name in ledger_values)
+    if not result.scenario.whole.ledgers:  # one shared ledger has no window
+        values |= {figure.name: Fraction(0) for figure in requested if figure.metric in WINDOW_RULES}
+
+    values |= _measure_extra_statistics(result, requested, warm_up_us)
+    return dict(sorted(values.items()))
+
+
+def _measure_extra_statistics(
+    result: Result, requested: tuple[Compared, ...], warm_up_us: Micros
+) -> dict[str, Fraction]:
+    """Measure the requested statistics that the standard tables do not have."""
+    measurable_metrics = {*OF_PACKETS, *WINDOW_RULES} if result.parts else METRICS
+    end_us = result.ended_at_us
+    values = {}
+    for figure in requested:
+        if figure.metric not in measurable_metrics or figure.stat in ANY_METRIC[figure.metric].stats:
             continue
         if ANY_METRIC[figure.metric].is_whole_run:  # it has no other statistic
             continue
-        metric = gauge_of(figure.metric, scenario) if result.parts else gauge(figure.metric, result.folds)
-        result.folds.show(records, one_by_one(metric.handlers))
-        end = result.ended_at_us
-        value, _ = metric.figure(figure.stat, ((warm_up_us, end + 1),), end=end)
+
+        metric = gauge_of(figure.metric, result.scenario) if result.parts else gauge(figure.metric, result.folds)
+        result.folds.show(result.trace.compact, one_by_one(metric.handlers))
+        value, _ = metric.figure(figure.stat, ((warm_up_us, end_us + 1),), end=end_us)
         if value is not None:
-            found[figure.name] = value
-    return dict(sorted(found.items()))
+            values[figure.name] = value
+    return values

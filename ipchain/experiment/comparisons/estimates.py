@@ -1,10 +1,11 @@
 """Estimates with confidence intervals for a comparison, and differences from its baseline.
 
-Each run is one sample. Cells share their seeds, so differences are paired. All figures with the same sample size use
-the same resamples, drawn from the scenario's seed, so an interval does not depend on which other figures were
-requested. The p-values of one comparison are adjusted as one family.
+A `figure` is a metric with a statistic, such as `time_to_final.max`. Each run is one sample. Cells share their seeds,
+so differences are paired. All metrics with the same sample size use the same resamples, drawn from the scenario's seed,
+so an interval does not depend on which other metrics were requested. The p-values of one comparison are adjusted as one
+family.
 
-Not here: the methods (`ipchain.metrics`), and counts of failed runs (`tally`).
+Not here: the statistical methods (`ipchain.metrics`), and counts of failed runs (`tally`).
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -24,7 +25,7 @@ from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import ANY_METRIC, STATS
 
 MOST_TOGETHER: Final = 64
-"""Figures that are resampled together: beyond that, memory grows and nothing gets faster."""
+"""The most samples that are resampled together: beyond that, memory grows and nothing gets faster."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +39,7 @@ class Bootstrap:
 
 @dataclass(frozen=True, slots=True)
 class CellFigure:
-    """One figure of one cell: its value for each seed, and the estimate. All values are in `unit`.
+    """One metric of one cell: its value for each seed, and the estimate. All values are in `unit`.
 
     `without` lists the seeds whose runs had no sample.
     """
@@ -67,7 +68,7 @@ class Difference:
 
 @dataclass(frozen=True, slots=True)
 class Estimates:
-    """All figures of a comparison, in the order of figures, then cells."""
+    """All estimates of a comparison, ordered by metric and then by cell."""
 
     baseline: str
     figures: tuple[Compared, ...]
@@ -75,114 +76,122 @@ class Estimates:
     differences: tuple[Difference, ...]
 
     def of(self, figure: Compared, cell: str) -> CellFigure:
-        """One figure of one cell."""
-        return next(one for one in self.by_cell if one.figure == figure and one.cell == cell)
+        """Find the estimate of one metric in one cell."""
+        return next(entry for entry in self.by_cell if entry.figure == figure and entry.cell == cell)
 
     def difference(self, figure: Compared, cell: str) -> Difference | None:
-        """One figure of one cell against the baseline; None for the baseline itself."""
-        return next((one for one in self.differences if one.figure == figure and one.cell == cell), None)
+        """Find a cell's difference from the baseline in one metric; None for the baseline itself."""
+        return next((entry for entry in self.differences if entry.figure == figure and entry.cell == cell), None)
 
 
 def weigh(
     runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], baseline: str, bootstrap: Bootstrap
 ) -> Estimates:
-    """Each figure in each cell, and against the baseline. `runs` are those of every cell, by its name."""
-    by_cell = _of_cells(runs, figures, bootstrap)
-    values = {(one.figure, one.cell): one.values for one in by_cell}
-    found = differences(
-        values, [(figure, cell, baseline) for figure in figures for cell in runs if cell != baseline], bootstrap
+    """Estimate each metric in each cell, and its difference from the baseline. `runs` are keyed by cell name."""
+    by_cell = _estimate_cells(runs, figures, bootstrap)
+    values = {(entry.figure, entry.cell): entry.values for entry in by_cell}
+
+    contrasts = [(figure, cell, baseline) for figure in figures for cell in runs if cell != baseline]
+    unadjusted = differences(values, contrasts, bootstrap)
+    p_values = {
+        _format_key(difference): difference.paired.test.p
+        for difference in unadjusted
+        if difference.paired.test is not None
+    }
+    adjusted_p_values = holm(p_values)
+    adjusted = tuple(
+        replace(difference, adjusted_p=adjusted_p_values.get(_format_key(difference))) for difference in unadjusted
     )
-    adjusted = holm({_name(one): one.paired.test.p for one in found if one.paired.test is not None})
-    return Estimates(
-        baseline, tuple(figures), by_cell, tuple(replace(one, adjusted_p=adjusted.get(_name(one))) for one in found)
-    )
+    return Estimates(baseline, tuple(figures), by_cell, adjusted)
 
 
 def differences(
     values: Mapping[tuple[Compared, str], Mapping[int, Number]],
-    wanted: Sequence[tuple[Compared, str, str]],
+    contrasts: Sequence[tuple[Compared, str, str]],
     bootstrap: Bootstrap,
 ) -> tuple[Difference, ...]:
-    """Paired differences for each requested figure and pair of cells.
+    """Compute the paired difference for each contrast: a metric, a cell, and the cell that it is compared with.
 
-    `values` holds the runs' values by figure and cell. The p-values are not adjusted yet.
+    `values` holds the runs' values by metric and cell. The p-values are not adjusted yet.
     """
-    paired = [pairs(values[figure, cell], values[figure, other]) for figure, cell, other in wanted]
-    estimated = _estimated([one.differences for one in paired], bootstrap)
-    return tuple(
-        Difference(
-            cell,
-            other,
-            figure,
-            unit_of(figure),
-            judged(
-                found, mean, RandomStream(bootstrap.seed, f"signs:{cell}:{other}:{figure.name}"), bootstrap.confidence
-            ),
-            None,
-        )
-        for (figure, cell, other), found, mean in zip(wanted, paired, estimated, strict=True)
-    )
+    samples = [pairs(values[figure, cell], values[figure, baseline]) for figure, cell, baseline in contrasts]
+    means = _estimate_means([sample.differences for sample in samples], bootstrap)
+
+    results = []
+    for (figure, cell, baseline), sample, mean in zip(contrasts, samples, means, strict=True):
+        stream = RandomStream(bootstrap.seed, f"signs:{cell}:{baseline}:{figure.name}")
+        paired = judged(sample, mean, stream, bootstrap.confidence)
+        results.append(Difference(cell, baseline, figure, unit_of(figure), paired, adjusted_p=None))
+    return tuple(results)
 
 
 def figures_of(runs: Iterable[FinishedRun]) -> tuple[str, ...]:
-    """The names of all figures that any of the runs has, sorted."""
+    """List the names of all metrics that any of the runs has, sorted."""
     return tuple(sorted({name for run in runs for name in run.figures}))
 
 
 def unit_of(figure: Compared) -> str:
-    """The unit that the numbers of this figure are in."""
+    """Return the unit in which the values of this metric are stored."""
     return ANY_METRIC[figure.metric].stored_unit
 
 
-def _of_cells(
+def _estimate_cells(
     runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], bootstrap: Bootstrap
 ) -> tuple[CellFigure, ...]:
-    wanted = [(figure, cell) for figure in figures for cell in runs]
-    values = [
-        {run.seed: value for run in runs[cell] if (value := run.figure(figure.name)) is not None}
-        for figure, cell in wanted
-    ]
-    estimated = _estimated([tuple(one.values()) for one in values], bootstrap)
+    keys = [(figure, cell) for figure in figures for cell in runs]
+    samples = [_collect_values(runs[cell], figure) for figure, cell in keys]
+    means = _estimate_means([tuple(values_by_seed.values()) for values_by_seed in samples], bootstrap)
     return tuple(
         CellFigure(
-            cell,
-            figure,
-            unit_of(figure),
-            of_runs,
-            tuple(run.seed for run in runs[cell] if run.seed not in of_runs),
-            summary(tuple(of_runs.values())),
-            mean,
-            precision(mean),
+            cell=cell,
+            figure=figure,
+            unit=unit_of(figure),
+            values=values_by_seed,
+            without=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
+            summary=summary(tuple(values_by_seed.values())),
+            estimate=mean,
+            precision=precision(mean),
         )
-        for (figure, cell), of_runs, mean in zip(wanted, values, estimated, strict=True)
+        for (figure, cell), values_by_seed, mean in zip(keys, samples, means, strict=True)
     )
 
 
-def _estimated(samples: Sequence[Sequence[Number]], bootstrap: Bootstrap) -> list[Estimate]:
-    """The mean of each sample with its interval: those of one size are resampled together."""
-    by_size: dict[int, list[int]] = {}
-    for place, sample in enumerate(samples):
-        by_size.setdefault(len(sample), []).append(place)
-    found: dict[int, Estimate] = {}
-    for size, places in by_size.items():
-        for first in range(0, len(places), MOST_TOGETHER):
-            some = places[first : first + MOST_TOGETHER]
-            estimated = estimates(
-                [samples[place] for place in some],
+def _collect_values(runs: Iterable[FinishedRun], figure: Compared) -> dict[int, Fraction]:
+    """Collect a metric's value by seed, from the runs that have one."""
+    values_by_seed = {}
+    for run in runs:
+        value = run.figure(figure.name)
+        if value is not None:
+            values_by_seed[run.seed] = value
+    return values_by_seed
+
+
+def _estimate_means(samples: Sequence[Sequence[Number]], bootstrap: Bootstrap) -> list[Estimate]:
+    """Estimate the mean of each sample, with its confidence interval. Samples of one size are resampled together."""
+    indices_by_size: dict[int, list[int]] = {}
+    for index, sample in enumerate(samples):
+        indices_by_size.setdefault(len(sample), []).append(index)
+
+    means: dict[int, Estimate] = {}
+    for size, indices in indices_by_size.items():
+        for start in range(0, len(indices), MOST_TOGETHER):
+            batch = indices[start : start + MOST_TOGETHER]
+            batch_means = estimates(
+                [samples[index] for index in batch],
                 RandomStream(bootstrap.seed, f"bootstrap:{size}"),
                 confidence=bootstrap.confidence,
                 resamples=bootstrap.resamples,
             )
-            found.update(zip(some, estimated, strict=True))
-    return [found[place] for place in range(len(samples))]
+            means.update(zip(batch, batch_means, strict=True))
+    return [means[index] for index in range(len(samples))]
 
 
-def _name(one: Difference) -> str:
-    return f"{one.figure.name}:{one.cell}"
+def _format_key(difference: Difference) -> str:
+    return f"{difference.figure.name}:{difference.cell}"
 
 
 def describe_how_to_measure(figure: Compared) -> str:
-    """Say how to get a figure that comparisons compute only on request; empty for any other."""
+    """Describe how to get a metric that comparisons compute only on request; empty for any other."""
     metric = ANY_METRIC.get(figure.metric)
     if metric is not None and metric.is_whole_run and figure.stat in metric.stats:
         return f"it is measured only if 'compare.metrics' lists {figure.metric}, and only in runs that give it a sample"
@@ -190,13 +199,14 @@ def describe_how_to_measure(figure: Compared) -> str:
 
 
 def figure_named(name: str, known: Collection[str]) -> Compared | InvalidValue:
-    """The figure that a user names. That of a plugin's metric or of a kind of message must be among the `known`."""
+    """Parse the name of a metric given by a user. A plugin's metric, or one by message kind, must be in `known`."""
     metric, _, stat = name.strip().partition(".")
     figure = Compared(metric, stat or "mean")
     if figure.name in known and (metric not in ANY_METRIC or figure.stat not in STATS):
         return figure
-    read = metric_name(name)
-    if isinstance(read, InvalidValue):
-        return read
-    metric, _, stat = read.partition(".")
+
+    parsed_name = metric_name(name)
+    if isinstance(parsed_name, InvalidValue):
+        return parsed_name
+    metric, _, stat = parsed_name.partition(".")
     return Compared(metric, stat or ANY_METRIC[metric].stat)

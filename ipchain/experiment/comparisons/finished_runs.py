@@ -26,7 +26,10 @@ EndedWord = Literal["completed", "interrupted", "budget", "halted", "late"]
 
 
 class Finding(Struct, frozen=True, kw_only=True):
-    """One check of one run, as in `checkers.verdict`. `told` is the observation as plain values."""
+    """The result of one check in one run, as in `checkers.verdict`.
+
+    `word` is the verdict. `observed` is the observation as text, and `told` is the same as plain values.
+    """
 
     id: str
     word: Word
@@ -45,7 +48,7 @@ class Finding(Struct, frozen=True, kw_only=True):
 
 
 class Replied(Struct, frozen=True, kw_only=True):
-    """What one run answered to one question. Runs are compared by `value`; `answer` is a clause that says it."""
+    """One run's answer to one question. Runs are compared by `value`; `answer` states it in words."""
 
     kind: str
     slots: dict[str, str]
@@ -57,10 +60,13 @@ class Replied(Struct, frozen=True, kw_only=True):
 class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The record that a comparison keeps of a run.
 
-    `figures` maps `metric.stat` to an exact fraction, as text. `warm_up_us` is the excluded start of the run. `settled`
-    is True if the warm-up was detected, False if no steady state was found, and None if the scenario states it or has
-    no load. `stalled` is True if a ledger no longer decided at the end. `overload` is that of the first ledger
-    with one. `replies` answer the questions of the file; a record of a release before 0.3.0 has none.
+    - `figures` maps `metric.stat` to an exact fraction, as text.
+    - `warm_up_us` is the start of the run that the metrics exclude.
+    - `settled` is True if the warm-up was detected, False if no steady state was found, and None if the scenario states
+      the warm-up or has no load.
+    - `stalled` is True if a ledger no longer decided at the end.
+    - `overload` is that of the first overloaded ledger.
+    - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
     """
 
     cell: str
@@ -77,13 +83,13 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     replies: tuple[Replied, ...] = ()
 
     def figure(self, name: str) -> Fraction | None:
-        """The figure of this name, in the unit of its metric; None where the run had no sample for it."""
+        """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""
         text = self.figures.get(name)
         return None if text is None else Fraction(text)
 
     def finding(self, check: str) -> Finding | None:
-        """The result of this check; None if it does not apply to this cell."""
-        return next((one for one in self.findings if one.id == check), None)
+        """Find the result of this check; None if it does not apply to this cell."""
+        return next((finding for finding in self.findings if finding.id == check), None)
 
     @property
     def is_whole(self) -> bool:
@@ -108,39 +114,42 @@ class _Line(Struct, frozen=True, kw_only=True):
 
 
 def record_sha256(run: FinishedRun) -> str:
-    """The digest of everything that is kept of a run, in hexadecimal."""
+    """Compute the digest of a run's record, in hexadecimal."""
     return hashlib.sha256(msgspec.json.encode(run, order="deterministic")).hexdigest()
 
 
-def key_of(**decides: Any) -> str:
-    """The digest of everything that decides a run, in hexadecimal; plain values by name, in any order."""
-    return hashlib.sha256(msgspec.json.encode(decides, order="deterministic")).hexdigest()
+def key_of(**inputs: Any) -> str:
+    """Compute the hexadecimal digest of a run's inputs, which are plain values. Their order does not matter."""
+    return hashlib.sha256(msgspec.json.encode(inputs, order="deterministic")).hexdigest()
 
 
 def line_of(key: str, run: FinishedRun) -> bytes:
-    """The run as one line of JSON, with its key and the digest of both."""
+    """Encode a run as one line of JSON, with its key and a checksum of both."""
     raw = msgspec.json.encode(run)
-    return msgspec.json.encode(_Line(schema=FORMAT, key=key, sha256=_seal(key, raw), run=msgspec.Raw(raw))) + b"\n"
+    return (
+        msgspec.json.encode(_Line(schema=FORMAT, key=key, sha256=_compute_checksum(key, raw), run=msgspec.Raw(raw)))
+        + b"\n"
+    )
 
 
-def read_line(line: bytes, place: str) -> tuple[str, FinishedRun]:
-    """Key and run of a line. Raises DamagedRecord for anything but a line that `line_of` wrote."""
+def read_line(line: bytes, location: str) -> tuple[str, FinishedRun]:
+    """Decode a line of the cache into its key and run. Raise DamagedRecord if it is malformed or was changed."""
     try:
-        found = msgspec.json.decode(line, type=_Line)
-        raw = bytes(found.run)
-        if found.sha256 != _seal(found.key, raw):
-            raise DamagedRecord(place, "the record was changed after it was written")
-        return found.key, msgspec.json.decode(raw, type=FinishedRun)
+        record = msgspec.json.decode(line, type=_Line)
+        raw = bytes(record.run)
+        if record.sha256 != _compute_checksum(record.key, raw):
+            raise DamagedRecord(location, "the record was changed after it was written")
+        return record.key, msgspec.json.decode(raw, type=FinishedRun)
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
-        raise DamagedRecord(place, f"no record of a finished run ({error})") from error
+        raise DamagedRecord(location, f"no record of a finished run ({error})") from error
 
 
-def _seal(key: str, raw: bytes) -> str:
+def _compute_checksum(key: str, raw: bytes) -> str:
     return hashlib.sha256(key.encode() + b"\n" + raw).hexdigest()
 
 
 class RunCache:
-    """Runs by their key. `damaged` are the lines that could not be used, in the order of the file."""
+    """Finished runs by cache key. `damaged` has the lines that could not be used, in the order of the file."""
 
     def __init__(self, path: Path | None) -> None:
         """Read the file; with None, cache in memory only. Raises ComputerError."""
@@ -154,7 +163,7 @@ class RunCache:
         return len(self._runs)
 
     def get(self, key: str) -> FinishedRun | None:
-        """The run of this key, if it is there."""
+        """Return the run with this key, or None if it is not cached."""
         return self._runs.get(key)
 
     def put(self, key: str, run: FinishedRun) -> None:
@@ -166,7 +175,7 @@ class RunCache:
             self.path.parent.mkdir(parents=True, exist_ok=True)
             descriptor = os.open(self.path, os.O_RDWR | os.O_CREAT | os.O_APPEND | getattr(os, "O_BINARY", 0), 0o644)
             try:
-                line = self._own_line(descriptor) + line_of(key, run)
+                line = self._find_separator(descriptor) + line_of(key, run)
                 if os.write(descriptor, line) < len(line):
                     raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
                 os.fsync(descriptor)
@@ -176,8 +185,8 @@ class RunCache:
             raise ComputerError(f"cannot keep a finished run in {self.path}: {error.strerror}") from error
 
     @staticmethod
-    def _own_line(descriptor: int) -> bytes:
-        """A line break if the last line is truncated, so that the next record stays readable."""
+    def _find_separator(descriptor: int) -> bytes:
+        """Return a line break if the file's last line is truncated, so that the next record stays readable."""
         size = os.fstat(descriptor).st_size
         if not size:
             return b""
@@ -191,6 +200,7 @@ class RunCache:
             return
         except OSError as error:
             raise ComputerError(f"cannot read {path}: {error.strerror}") from error
+
         damaged: list[DamagedRecord] = []
         for number, line in enumerate(lines, 1):
             if not line:
@@ -201,15 +211,16 @@ class RunCache:
                 damaged.append(error)
                 continue
             self._runs[key] = run
+
         self.damaged = tuple(damaged)
         if damaged:
-            self._without_damage(path)
+            self._rewrite_file(path)
 
-    def _without_damage(self, path: Path) -> None:
+    def _rewrite_file(self, path: Path) -> None:
         """Rewrite the file without damaged lines, so that they are reported only once."""
-        fresh = path.with_name(f".{path.name}.{os.getpid()}")
+        temporary_path = path.with_name(f".{path.name}.{os.getpid()}")
         try:
-            fresh.write_bytes(b"".join(line_of(key, run) for key, run in self._runs.items()))
-            fresh.replace(path)
+            temporary_path.write_bytes(b"".join(line_of(key, run) for key, run in self._runs.items()))
+            temporary_path.replace(path)
         except OSError as error:
             raise ComputerError(f"cannot mend {path}: {error.strerror}") from error

@@ -1,4 +1,8 @@
-"""The settings in which the cells of a comparison differ, as the file writes them and as numbers."""
+"""Find the settings in which the cells of a comparison differ, both as the file writes them and as numbers.
+
+An axis is a key of the scenario that has variants, and a cell takes one variant of each axis. A path is the dotted name
+of a single setting below an axis.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -28,11 +32,11 @@ _UNITS: Final[Mapping[ScalarName, str]] = {
     "speed": "bits_per_s",
     "cost": "ps",
 }
-"""The kinds of amounts, with the unit that their readers give."""
+"""The kinds of amount, each with the unit of its parsed value."""
 
 
 class Swept(Struct, frozen=True):
-    """A setting below `axis` that is a number. A cell whose variant does not write it has none."""
+    """A numeric setting below `axis`, with its value in each cell whose variant states it."""
 
     axis: str
     path: str
@@ -42,87 +46,106 @@ class Swept(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """`network.delay_us`, `offices_count`: never the name of an axis."""
-        unit = self.unit or ("count" if self.path == self.axis else "")
-        return f"{self.path}_{unit}" if unit else self.path
+        """The name with its unit, such as `network.delay_us` or `offices_count`; never the name of an axis."""
+        if self.unit:
+            return f"{self.path}_{self.unit}"
+        return f"{self.path}_count" if self.path == self.axis else self.path
 
 
 def settings_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Settings:
-    """What varies: the paths of an axis if its variants are exactly their combinations, else the axis itself."""
+    """Find the settings that vary between the cells.
+
+    An axis is reported by its paths if its variants are exactly the combinations of their values. Otherwise it is
+    reported as one setting, whose values are the names of the variants.
+    """
     settings = Settings()
-    for axis, paths in _varied(scenario, cells):
-        names = {cell: dict(one.cell)[axis] for cell, one in cells.items()}
-        is_grid = prod(len(set(values.values())) for values in paths.values()) == len(set(names.values()))
-        is_whole = all(len(values) == len(cells) for values in paths.values())
-        settings |= paths if paths and is_grid and is_whole else {axis: names}
+    for axis, paths in _find_varied_paths(scenario, cells):
+        variant_names = {cell: dict(cell_scenario.cell)[axis] for cell, cell_scenario in cells.items()}
+        combination_count = prod(len(set(values.values())) for values in paths.values())
+        is_grid = combination_count == len(set(variant_names.values()))
+        is_stated_everywhere = all(len(values) == len(cells) for values in paths.values())
+        if paths and is_grid and is_stated_everywhere:
+            settings |= paths
+        else:
+            settings[axis] = variant_names
     return settings
 
 
 def numbers_of(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[Swept]:
-    """The settings that are amounts of one kind, and not the same in all cells that write them."""
-    for axis, paths in _varied(scenario, cells):
+    """Yield the settings whose values are numbers in one unit, and differ among the cells that state them."""
+    for axis, paths in _find_varied_paths(scenario, cells):
         for path, texts in paths.items():
-            for unit, values in _readings(texts):
-                if len(values) == len(texts):
-                    if len(set(values.values())) > 1:
-                        yield Swept(axis, path, unit, values, len(values) == len(cells))
-                    break
+            for unit, values in _parse_in_each_unit(texts):
+                if len(values) != len(texts):
+                    continue
+                if len(set(values.values())) > 1:
+                    yield Swept(axis, path, unit, values, is_everywhere=len(values) == len(cells))
+                break
 
 
-def _readings(texts: Mapping[str, str]) -> Iterator[tuple[str, dict[str, float]]]:
-    """For each unit, the texts that can be read in it."""
+def _parse_in_each_unit(texts: Mapping[str, str]) -> Iterator[tuple[str, dict[str, float]]]:
+    """Yield each unit with the values, by cell, of the texts that can be parsed in it."""
     yield "", {cell: float(text) for cell, text in texts.items() if re.fullmatch(r"-?\d+(\.\d+)?", text)}
     for kind, unit in _UNITS.items():
-        read = {cell: SCALARS[kind].read(text) for cell, text in texts.items()}
-        yield unit, {cell: float(value) for cell, value in read.items() if isinstance(value, int | Fraction)}
+        parsed = {cell: SCALARS[kind].read(text) for cell, text in texts.items()}
+        yield unit, {cell: float(value) for cell, value in parsed.items() if isinstance(value, int | Fraction)}
 
 
-def _varied(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[tuple[str, Settings]]:
-    """Each axis, with the paths below it that are not written alike in all cells."""
+def _find_varied_paths(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[tuple[str, Settings]]:
+    """Yield each axis, with the paths below it whose text is not the same in all cells."""
     variants = written(scenario)[0].get("variants")
-    for axis in scenario.compare.axes if scenario.compare else ():
-        group = variants.get(axis.key) if isinstance(variants, dict) else None
+    axes = scenario.compare.axes if scenario.compare else ()
+    for axis in axes:
+        axis_variants = variants.get(axis.key) if isinstance(variants, dict) else None
         paths = Settings()
-        for cell, one in cells.items():
-            variant = group.get(dict(one.cell)[axis.key], []) if isinstance(group, dict) else []
-            for path, text in _leaves(axis.key, variant):
-                paths.setdefault(path, {})[cell] = text
-        yield (
-            axis.key,
-            {path: texts for path, texts in paths.items() if len(texts) < len(cells) or len(set(texts.values())) > 1},
-        )
+        if isinstance(axis_variants, dict):
+            for cell, cell_scenario in cells.items():
+                variant_name = dict(cell_scenario.cell)[axis.key]
+                for path, text in _flatten(axis.key, axis_variants.get(variant_name, [])):
+                    paths.setdefault(path, {})[cell] = text
+
+        varied_paths = {
+            path: texts for path, texts in paths.items() if len(texts) < len(cells) or len(set(texts.values())) > 1
+        }
+        yield axis.key, varied_paths
 
 
-def _leaves(path: str, data: Data) -> Iterator[tuple[str, str]]:
+def _flatten(path: str, data: Data) -> Iterator[tuple[str, str]]:
+    """Yield the dotted path and text of each scalar. A list item is named by its `id`, or else by its index."""
     if isinstance(data, str):
         yield path, data
     elif isinstance(data, dict):
         for key, value in data.items():
-            yield from _leaves(f"{path}.{key}", value)
+            yield from _flatten(f"{path}.{key}", value)
     else:
-        for number, value in enumerate(data):
-            yield from _leaves(f"{path}.{value.get('id', number) if isinstance(value, dict) else number}", value)
+        for index, value in enumerate(data):
+            name = value.get("id", index) if isinstance(value, dict) else index
+            yield from _flatten(f"{path}.{name}", value)
 
 
-def written(scenario: Scenario, more: tuple[str, ...] = ()) -> tuple[dict[str, Data], ProblemReport]:
-    """What the scenario states, with its base, its overrides and `more` of them; and the problems of these."""
+def written(scenario: Scenario, extra_overrides: tuple[str, ...] = ()) -> tuple[dict[str, Data], ProblemReport]:
+    """Read what the scenario states after applying its base and all overrides. Also return the problems found."""
     report = ProblemReport()
     tree = repaired_tree(scenario.source, scenario.path, allow_large=True)[0]
     assert isinstance(tree, MapNode)
-    if isinstance(named := tree.get("extends"), ScalarNode):
-        base = repaired_tree(dict(scenario.beside)[named.text], named.text, allow_large=True)[0]
+
+    base_name = tree.get("extends")
+    if isinstance(base_name, ScalarNode):
+        base = repaired_tree(dict(scenario.beside)[base_name.text], base_name.text, allow_large=True)[0]
         assert isinstance(base, MapNode)
         tree = extended(base, tree)
-    data = _data(corrected(overridden(tree, (*scenario.overrides, *more), report), report))
+
+    overridden_tree = overridden(tree, (*scenario.overrides, *extra_overrides), report)
+    data = _to_plain_data(corrected(overridden_tree, report))
     assert isinstance(data, dict)
     return data, report
 
 
-def _data(node: Node) -> Data:
+def _to_plain_data(node: Node) -> Data:
     match node:
         case ScalarNode():
             return node.text
         case ListNode():
-            return [_data(item) for item in node.items]
+            return [_to_plain_data(item) for item in node.items]
         case MapNode():
-            return {entry.key.text: _data(entry.value) for entry in node.entries}
+            return {entry.key.text: _to_plain_data(entry.value) for entry in node.entries}

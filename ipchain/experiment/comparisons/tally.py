@@ -1,8 +1,8 @@
 """Verdicts of a comparison's checks, per cell and over all cells.
 
 A check that must hold in every run is judged per cell. One that must hold in some runs (`runs: at least 1`) is judged
-over all its cells together. Seeds that were not played make a check NOT TESTED only if they could have changed its
-verdict.
+over all its cells together. Seeds that were not run make a check NOT TESTED only if they could have changed its
+verdict. A `word` is a verdict, such as `holds`.
 
 Not here: verdicts of single runs (`ipchain.checkers`), and intervals of counts (`ipchain.metrics`).
 """
@@ -22,10 +22,11 @@ _WORST_FIRST: Final[tuple[VerdictWord, ...]] = ("does-not-hold", "not-tested", "
 
 @dataclass(frozen=True, slots=True)
 class InCell:
-    """One check in one cell: the seeds whose runs held, broke, found nothing to check, or were never played.
+    """The result of one check in one cell: its verdict (`word`), and the seeds grouped by what their runs found.
 
-    `idle` are runs in which a built-in guarantee had nothing to look at: they are not counted against it.
-    `example` is the seed of the first run that broke, or that was not tested, and what was found; None where all held.
+    The check passed in `held`, failed in `broke`, and could not be tested in `untested`. The seeds in `left_over` were
+    not run. In `idle`, a built-in guarantee had nothing to check, which does not count against it. `example` is the
+    seed and finding of the first run that failed, or else of the first untested one; None if there is neither.
     """
 
     cell: str
@@ -39,7 +40,7 @@ class InCell:
 
     @property
     def tested(self) -> int:
-        """In how many runs it could be judged."""
+        """The number of runs in which the check could be judged."""
         return len(self.held) + len(self.broke)
 
     @property
@@ -50,7 +51,7 @@ class InCell:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """An expectation of the scenario file for a cell. `needed`: the verdict depends on it."""
+    """An expectation of the scenario file for one cell. If it is `needed`, the verdict depends on it."""
 
     id: str
     needed: bool
@@ -59,7 +60,7 @@ class Asked:
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """One check over all its cells. `built_in`: a guarantee that the file does not list."""
+    """One check over all its cells. It is `built_in` if it is a guarantee that the file does not list."""
 
     id: str
     built_in: bool
@@ -69,13 +70,16 @@ class Check:
     cells: tuple[InCell, ...]
 
     def cell(self, name: str) -> InCell | None:
-        """Its result in this cell; None if it does not apply."""
-        return next((one for one in self.cells if one.cell == name), None)
+        """Find the check's result in this cell; None if it does not apply there."""
+        return next((result for result in self.cells if result.cell == name), None)
 
 
 def asked_of(scenario: Scenario, *, strict: bool) -> tuple[Asked, ...]:
-    """The expectations of a cell, in file order. `strict` treats `should` as `must`."""
-    return tuple(Asked(one.id, is_needed(one.severity, strict=strict), one.runs) for one in scenario.expect)
+    """List the expectations of a cell, in file order. `strict` treats `should` as `must`."""
+    return tuple(
+        Asked(expectation.id, is_needed(expectation.severity, strict=strict), expectation.runs)
+        for expectation in scenario.expect
+    )
 
 
 def checks_of(
@@ -87,112 +91,147 @@ def checks_of(
     strict: bool = False,
     own_seeds: Mapping[str, Sequence[int]] | None = None,
 ) -> tuple[Check, ...]:
-    """All checks: the expectations in the given order, then the built-in guarantees.
+    """Tally all checks: first the expectations in the given order, then the built-in guarantees.
 
-    `cells` maps cell names to their expectations. If some cells have more liars than their model tolerates, a guarantee
-    becomes two checks: one needed, one not. `own_seeds` replace `seeds` in single cells.
+    `cells` maps cell names to their expectations. If some cells have more Byzantine offices than their model tolerates,
+    a guarantee becomes two checks: one needed, one not. `own_seeds` replaces `seeds` for individual cells.
     """
-    planned = {**dict.fromkeys(cells, seeds), **(own_seeds or {})}
-    by_cell: dict[str, dict[int, FinishedRun]] = {name: {} for name in cells}
+    planned_seeds = {**dict.fromkeys(cells, seeds), **(own_seeds or {})}
+    runs_by_cell: dict[str, dict[int, FinishedRun]] = {name: {} for name in cells}
     for run in runs:
-        by_cell[run.cell][run.seed] = run
-    written = {one.id: one for asked in cells.values() for one in asked}
-    found: list[Check] = []
-    for name in dict.fromkeys((*(name for name in order if name in written), *written)):
-        where = [cell for cell, asked in cells.items() if any(one.id == name for one in asked)]
-        parts = tuple(_in_cell(name, cell, by_cell[cell], planned[cell]) for cell in where)
-        found.append(_check(written[name], parts, built_in=False))
+        runs_by_cell[run.cell][run.seed] = run
+
+    def tally_cells(check_id: str, cell_names: Iterable[str]) -> tuple[InCell, ...]:
+        return tuple(_tally_in_cell(check_id, cell, runs_by_cell[cell], planned_seeds[cell]) for cell in cell_names)
+
+    checks: list[Check] = []
+    expectations = {expectation.id: expectation for cell in cells for expectation in cells[cell]}
+    ordered_ids = [check_id for check_id in order if check_id in expectations]
+    for check_id in dict.fromkeys((*ordered_ids, *expectations)):
+        cell_names = [cell for cell in cells if _has_expectation(cells[cell], check_id)]
+        checks.append(_check(expectations[check_id], tally_cells(check_id, cell_names), built_in=False))
+
     # Where the file lists a guarantee as an expectation, that expectation replaces it.
+    for check_id, cells_by_need in _group_guarantees(runs_by_cell, strict=strict).items():
+        for needed in sorted(cells_by_need, reverse=True):
+            results = tally_cells(check_id, cells_by_need[needed])
+            checks.append(_check(Asked(check_id, needed), results, built_in=True))
+    return tuple(checks)
+
+
+def _has_expectation(expectations: Iterable[Asked], check_id: str) -> bool:
+    return any(expectation.id == check_id for expectation in expectations)
+
+
+def _group_guarantees(
+    runs_by_cell: Mapping[str, Mapping[int, FinishedRun]], *, strict: bool
+) -> dict[str, dict[bool, dict[str, None]]]:
+    """Find the cells of each built-in guarantee, as ordered sets, split by whether the guarantee is needed there."""
     guarantees: dict[str, dict[bool, dict[str, None]]] = {}
-    for cell in cells:
-        for finding in (one for run in by_cell[cell].values() for one in run.findings if one.built_in):
-            needed = is_needed(finding.severity, strict=strict)
-            guarantees.setdefault(finding.id, {}).setdefault(needed, {})[cell] = None
-    for name, by_need in guarantees.items():
-        for needed, among in sorted(by_need.items(), reverse=True):
-            parts = tuple(_in_cell(name, cell, by_cell[cell], planned[cell]) for cell in among)
-            found.append(_check(Asked(name, needed), parts, built_in=True))
-    return tuple(found)
+    for cell, runs in runs_by_cell.items():
+        for run in runs.values():
+            for finding in run.findings:
+                if finding.built_in:
+                    needed = is_needed(finding.severity, strict=strict)
+                    guarantees.setdefault(finding.id, {}).setdefault(needed, {})[cell] = None
+    return guarantees
 
 
 def word_of_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
-    """The verdict over everything that must hold in this cell."""
-    every = [(check, part) for check in checks if (part := check.cell(cell)) is not None]
-    judged = [part.word for check, part in every if check.needed and not part.is_idle]
-    if not every:
+    """Return the verdict on everything that must hold in this cell."""
+    has_checks = False
+    verdicts: list[VerdictWord] = []
+    for check in checks:
+        result = check.cell(cell)
+        if result is None:
+            continue
+        has_checks = True
+        if check.needed and not result.is_idle:
+            verdicts.append(result.word)
+
+    if not has_checks:
         return "nothing-to-judge"
-    return worst(judged) if judged else "not-tested"
+    return worst(verdicts) if verdicts else "not-tested"
 
 
-def needed_in(run: FinishedRun, asked: Iterable[Asked], *, strict: bool = False) -> tuple[Finding, ...]:
-    """The findings of the checks that must hold in every run."""
-    every_run = {one.id: one.needed and one.runs.is_all for one in asked}
-    return tuple(one for one in run.findings if every_run.get(one.id, is_needed(one.severity, strict=strict)))
-
-
-def word_of_run(run: FinishedRun, asked: Iterable[Asked], *, strict: bool = False) -> Word:
-    """The verdict of one run over everything that must hold in every run."""
-    words = [finding.word for finding in needed_in(run, asked, strict=strict) if not finding.is_idle]
-    if "does-not-hold" in words:
-        return "does-not-hold"
-    return "holds" if words and "not-tested" not in words else "not-tested"
-
-
-def worst(words: Iterable[VerdictWord]) -> VerdictWord:
-    """The strongest of several verdicts; nothing to judge where there is none."""
-    said = set(words)
-    return next((word for word in _WORST_FIRST if word in said), "nothing-to-judge")
-
-
-def _in_cell(check: str, cell: str, runs: Mapping[int, FinishedRun], seeds: Sequence[int]) -> InCell:
-    seen: dict[str, list[int]] = {"held": [], "broke": [], "untested": [], "idle": [], "left_over": []}
-    first: dict[str, tuple[int, Finding]] = {}
-    for seed in seeds:
-        found = runs[seed].finding(check) if seed in runs else None
-        kind = _kind(found)
-        seen[kind].append(seed)
-        if found is not None:
-            first.setdefault(kind, (seed, found))
-    word: Word = "holds"
-    if seen["broke"]:
-        word = "does-not-hold"
-    elif seen["untested"] or seen["left_over"] or not seen["held"]:
-        word = "not-tested"
-    return InCell(
-        cell,
-        word,
-        held=tuple(seen["held"]),
-        broke=tuple(seen["broke"]),
-        untested=tuple(seen["untested"]),
-        idle=tuple(seen["idle"]),
-        left_over=tuple(seen["left_over"]),
-        example=first.get("broke") or first.get("untested"),
+def needed_in(run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False) -> tuple[Finding, ...]:
+    """List a run's findings for the checks that must hold in every run."""
+    is_required = {expectation.id: expectation.needed and expectation.runs.is_all for expectation in expectations}
+    return tuple(
+        finding for finding in run.findings if is_required.get(finding.id, is_needed(finding.severity, strict=strict))
     )
 
 
-def _kind(found: Finding | None) -> str:
-    if found is None:
+def word_of_run(run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False) -> Word:
+    """Return the verdict of one run on everything that must hold in every run."""
+    verdicts = [finding.word for finding in needed_in(run, expectations, strict=strict) if not finding.is_idle]
+    if "does-not-hold" in verdicts:
+        return "does-not-hold"
+    return "holds" if verdicts and "not-tested" not in verdicts else "not-tested"
+
+
+def worst(verdicts: Iterable[VerdictWord]) -> VerdictWord:
+    """Find the worst of several verdicts; `nothing-to-judge` if there are none."""
+    distinct_verdicts = set(verdicts)
+    return next((verdict for verdict in _WORST_FIRST if verdict in distinct_verdicts), "nothing-to-judge")
+
+
+def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], seeds: Sequence[int]) -> InCell:
+    seeds_by_group: dict[str, list[int]] = {"held": [], "broke": [], "untested": [], "idle": [], "left_over": []}
+    examples: dict[str, tuple[int, Finding]] = {}
+    for seed in seeds:
+        finding = runs[seed].finding(check_id) if seed in runs else None
+        group = _classify(finding)
+        seeds_by_group[group].append(seed)
+        if finding is not None:
+            examples.setdefault(group, (seed, finding))
+
+    verdict: Word = "holds"
+    if seeds_by_group["broke"]:
+        verdict = "does-not-hold"
+    elif seeds_by_group["untested"] or seeds_by_group["left_over"] or not seeds_by_group["held"]:
+        verdict = "not-tested"
+    return InCell(
+        cell,
+        verdict,
+        held=tuple(seeds_by_group["held"]),
+        broke=tuple(seeds_by_group["broke"]),
+        untested=tuple(seeds_by_group["untested"]),
+        idle=tuple(seeds_by_group["idle"]),
+        left_over=tuple(seeds_by_group["left_over"]),
+        example=examples.get("broke") or examples.get("untested"),
+    )
+
+
+def _classify(finding: Finding | None) -> str:
+    """Name the field of `InCell` in which the seed of this finding belongs."""
+    if finding is None:
         return "left_over"
-    if found.is_idle:
+    if finding.is_idle:
         return "idle"
-    return {"holds": "held", "does-not-hold": "broke", "not-tested": "untested"}[found.word]
+    return {"holds": "held", "does-not-hold": "broke", "not-tested": "untested"}[finding.word]
 
 
-def _check(asked: Asked, parts: tuple[InCell, ...], *, built_in: bool) -> Check:
-    if not asked.runs.is_all:
-        word = _over_all(asked.runs, parts)
-        parts = tuple(replace(part, word=word, example=None if word == "holds" else part.example) for part in parts)
-        return Check(asked.id, built_in, asked.needed, asked.runs, word, parts)
-    said = worst(part.word for part in parts if not part.is_idle)
-    word = "not-tested" if said == "nothing-to-judge" else said
-    return Check(asked.id, built_in, asked.needed, asked.runs, word, parts)
+def _check(expectation: Asked, results: tuple[InCell, ...], *, built_in: bool) -> Check:
+    """Combine the results of one check in its cells. If it need not hold in every run, all cells share one verdict."""
+    verdict: Word
+    if expectation.runs.is_all:
+        worst_verdict = worst(result.word for result in results if not result.is_idle)
+        verdict = "not-tested" if worst_verdict == "nothing-to-judge" else worst_verdict
+    else:
+        verdict = _judge_run_count(expectation.runs, results)
+        results = tuple(
+            replace(result, word=verdict, example=None if verdict == "holds" else result.example) for result in results
+        )
+    return Check(expectation.id, built_in, expectation.needed, expectation.runs, verdict, results)
 
 
-def _over_all(runs: Runs, parts: Sequence[InCell]) -> Word:
-    """Whether enough runs held, could still hold, or cannot."""
-    held = sum(len(part.held) for part in parts)
-    unknown = sum(len(part.untested) + len(part.left_over) for part in parts)
-    needed = runs.needed(held + unknown + sum(len(part.broke) for part in parts))
-    if held >= needed:
+def _judge_run_count(required_runs: Runs, results: Sequence[InCell]) -> Word:
+    """Judge whether the check held in enough runs. It is not tested if the undecided runs could still be enough."""
+    passed = sum(len(result.held) for result in results)
+    failed = sum(len(result.broke) for result in results)
+    undecided = sum(len(result.untested) + len(result.left_over) for result in results)
+    required = required_runs.needed(passed + undecided + failed)
+    if passed >= required:
         return "holds"
-    return "not-tested" if held + unknown >= needed else "does-not-hold"
+    return "not-tested" if passed + undecided >= required else "does-not-hold"

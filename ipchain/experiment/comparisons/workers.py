@@ -21,7 +21,7 @@ from ipchain.experiment.processes import Processes, picklable
 from ipchain.structs import replaceable
 
 CONNECT_WITHIN_S: Final = 15
-"""How long a scheduler may take to answer."""
+"""The timeout for connecting to a Dask scheduler."""
 
 Given = TypeVar("Given")
 Made = TypeVar("Made")
@@ -29,14 +29,14 @@ Made = TypeVar("Made")
 
 @replaceable
 class WorkerPool(Struct, frozen=True):
-    """The workers: `jobs` processes here (None: one for each processor), or the cluster of this scheduler."""
+    """Where runs are performed: in `jobs` local processes (None: one per processor), or on a scheduler's cluster."""
 
     jobs: int | None = None
     scheduler: str | None = None
 
     @property
     def processes(self) -> int:
-        """How many runs at the same time on this machine."""
+        """The number of concurrent runs on this machine."""
         return self.jobs or os.cpu_count() or 1
 
 
@@ -52,16 +52,16 @@ class StartGate:
         self._closed = Event()
 
     def close(self) -> None:
-        """No more runs."""
+        """Prevent further runs from starting."""
         self._closed.set()
 
     @property
     def is_late(self) -> bool:
-        """True when the time is over."""
+        """True once the deadline has passed."""
         return self._until_ns is not None and monotonic_ns() >= self._until_ns
 
     def through(self, tasks: Iterable[Task]) -> Iterator[Task]:
-        """The tasks, one by one, as long as the gate is open."""
+        """Yield the tasks one by one, as long as the gate is open."""
         for task in tasks:
             if self._closed.is_set() or self.is_late:
                 return
@@ -69,76 +69,80 @@ class StartGate:
 
 
 def answers(
-    tasks: Iterable[Task], where: WorkerPool, gate: StartGate
+    tasks: Iterable[Task], pool: WorkerPool, gate: StartGate
 ) -> Generator[tuple[Task, FinishedRun], None, None]:
     """Yield each task with its run as soon as that is ready. Closing the generator cancels the running tasks.
 
     Raises ComputerError and BugInWorker.
     """
-    through = gate.through(tasks)
-    found = _here(through, where.processes) if where.scheduler is None else _on_cluster(through, where.scheduler)
-    with closing(found):
-        for task, run in found:
+    admitted_tasks = gate.through(tasks)
+    if pool.scheduler is None:
+        results = _run_locally(admitted_tasks, pool.processes)
+    else:
+        results = _run_on_cluster(admitted_tasks, pool.scheduler)
+
+    with closing(results):
+        for task, run in results:
             if isinstance(run, IpchainError):
                 raise run
             yield task, run
 
 
-def each(work: Callable[[Given], Made], given: Sequence[Given], where: WorkerPool) -> Iterator[Made]:
-    """A lazy, ordered `map` over this computer's processors. Raises ComputerError if a worker dies."""
-    with Processes(work, where.processes) as workers:
-        yield from workers.map(given)
+def each(function: Callable[[Given], Made], inputs: Sequence[Given], pool: WorkerPool) -> Iterator[Made]:
+    """Map a function over the inputs on local processes, lazily and in order. Raises ComputerError if a worker dies."""
+    with Processes(function, pool.processes) as workers:
+        yield from workers.map(inputs)
 
 
-def _here(tasks: Iterator[Task], processes: int) -> Generator[Answer, None, None]:
+def _run_locally(tasks: Iterator[Task], processes: int) -> Generator[Answer, None, None]:
     if processes == 1:
-        yield from map(_answer, tasks)
+        yield from map(_try_task, tasks)
         return
-    with Processes(_answer, processes) as workers:
-        yield from (answer for _, answer in workers.unordered(tasks))
+    with Processes(_try_task, processes) as workers:
+        yield from (result for _, result in workers.unordered(tasks))
 
 
-def _on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[Answer, None, None]:
+def _run_on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[Answer, None, None]:
     try:
         distributed = import_module("dask.distributed")
     except ImportError as error:
-        said = "a cluster needs Dask: pip install 'dask[distributed]'"
-        raise ComputerError(f"--scheduler {scheduler}: {said}") from error
+        message = "a cluster needs Dask: pip install 'dask[distributed]'"
+        raise ComputerError(f"--scheduler {scheduler}: {message}") from error
     from joblib import Parallel, delayed, parallel_config  # noqa: PLC0415 - costs 0.15 s
 
     try:
         client = distributed.Client(scheduler, timeout=CONNECT_WITHIN_S, set_as_default=True)
     except (OSError, ValueError, TimeoutError) as error:
-        said = "no scheduler answers there; start one with 'dask scheduler', and workers with 'dask worker ADDRESS'"
-        raise ComputerError(f"--scheduler {scheduler}: {said}") from error
+        message = "no scheduler answers there; start one with 'dask scheduler', and workers with 'dask worker ADDRESS'"
+        raise ComputerError(f"--scheduler {scheduler}: {message}") from error
     with client:
-        workers = sum(client.nthreads().values())
-        if not workers:
-            said = f"the scheduler has no workers; start some with 'dask worker {scheduler} --nthreads 1'"
-            raise ComputerError(f"--scheduler {scheduler}: {said}")
+        thread_count = sum(client.nthreads().values())
+        if not thread_count:
+            message = f"the scheduler has no workers; start some with 'dask worker {scheduler} --nthreads 1'"
+            raise ComputerError(f"--scheduler {scheduler}: {message}")
         with parallel_config(backend="dask", n_jobs=-1):
             # One task at a time for each worker: queued tasks could not be cancelled at the deadline.
-            parallel = Parallel(return_as="generator_unordered", batch_size=1, pre_dispatch=workers)
-            with _cancelling(parallel(delayed(_answer)(task) for task in tasks)) as found:
-                for answer in found:  # noqa: UP028 - `yield from` would close `found` before `_cancelling` can
-                    yield answer
+            parallel = Parallel(return_as="generator_unordered", batch_size=1, pre_dispatch=thread_count)
+            with _cancelling(parallel(delayed(_try_task)(task) for task in tasks)) as results:
+                for result in results:  # noqa: UP028 - `yield from` would close `results` before `_cancel_on_exit` can
+                    yield result
 
 
 @contextmanager
-def _cancelling(answers_of: object) -> Iterator[Generator[Answer, None, None]]:
-    """What a `Parallel` gives back, which is a generator although its type says a list."""
-    found = cast("Generator[Answer, None, None]", answers_of)
+def _cancelling(parallel_output: object) -> Iterator[Generator[Answer, None, None]]:
+    """Yield the generator that `Parallel` returns, although it is typed as a list. Cancel its tasks on exit."""
+    results = cast("Generator[Answer, None, None]", parallel_output)
     try:
-        yield found
+        yield results
     finally:
         with warnings.catch_warnings():
             # joblib warns about cancelled tasks, which are intended here.
             warnings.filterwarnings("ignore", message=r"\d+ tasks (which were|have been)", category=UserWarning)
-            found.close()
+            results.close()
 
 
-def _answer(task: Task) -> Answer:
-    """Do a task in a worker. Errors are returned, because not all of them can be pickled."""
+def _try_task(task: Task) -> Answer:
+    """Run a task in a worker. An error is returned in a picklable form, because not every error can be pickled."""
     try:
         return task, do(task)
     except Exception as error:  # noqa: BLE001 - the parent raises it
